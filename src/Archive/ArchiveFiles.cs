@@ -191,6 +191,28 @@ internal sealed class ArchiveFiles : IDisposable
         Unlist(files);
     }
 
+    /// <summary>Removes what retention has chosen, after recording it.</summary>
+    /// <param name="expired">The files before which nothing stays, and those that leave a hole.</param>
+    /// <param name="starts">Gets the record.</param>
+    public void Expire((List<ArchiveFile> Oldest, List<ArchiveFile> Later) expired, ChannelStarts starts)
+    {
+        List<ArchiveFile> all = [.. expired.Oldest, .. expired.Later];
+        if (all.Count == 0) return;
+        foreach (var alike in expired.Oldest.GroupBy(file => file is BlockFile { IsPacked: false } ? null : file.Channel))
+            starts.DeleteFiles(alike.Key, alike.Max(file => file.Last));
+        foreach (var alike in expired.Later.GroupBy(file => file.Channel))
+            starts.Expire(alike.Key, RunsOf(alike), name => new(RunsOf(PackedOf(name).Except(all)).Concat(Cold.RunsOf(name))));
+        Remove(all);
+        _retention.Evictions.Save();
+    }
+
+    /// <summary>Returns the packed files of a channel.</summary>
+    public IEnumerable<ArchiveFile> PackedOf(string channel) => _packed.Where(file => file.Channel == channel);
+
+    /// <summary>Returns the positions that some files cover.</summary>
+    public static IEnumerable<ColdRun> RunsOf(IEnumerable<ArchiveFile> files) =>
+        files.SelectMany(file => file.Runs).Select(run => new ColdRun(run.First, run.Last));
+
     /// <summary>Removes what the files have behind a position.</summary>
     /// <param name="position">The last position that stays.</param>
     /// <param name="onLost">Called before a file is removed with earlier positions too, because its member no longer has it.</param>
@@ -205,9 +227,10 @@ internal sealed class ArchiveFiles : IDisposable
     }
 
     /// <summary>Returns the positions at which the shared channels are complete, including all from a position on.</summary>
-    public static PositionSet RunsOfShared(IEnumerable<ArchiveFile> files, ColdCatalog cold, ulong next) => new(
-        files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs)
-            .Select(run => new ColdRun(run.First, run.Last))
+    public static PositionSet RunsOfShared(
+        IEnumerable<ArchiveFile> files, ColdCatalog cold, ArchiveHoles holes, ulong next) => new(
+        RunsOf(files.Where(file => file.Channel == ChannelSplitter.Others))
+            .Concat(holes.Shared.Select(hole => new ColdRun(hole.First, hole.Last)))
             .Concat(cold.RunsOf(ChannelSplitter.Others))
             .Append(new(next, ulong.MaxValue)));
 

@@ -70,7 +70,7 @@ public sealed class ArchiveLosses
         {
             var end = view.Reaches[channel].Stored.Runs[0].First - 1;
             var isSkipped = skipped.Any(gap => gap.First <= end && gap.Last >= end);
-            var isEvicted = _archive.Evicted.GetValueOrDefault(channel) >= end;
+            var isEvicted = IsEvictedUpTo(view, channel, end);
             var isWrittenOff = view.WriteOffs.Of(channel).Contains(end, end);
             return isSkipped || isEvicted || isWrittenOff ? 0 : end;
         }
@@ -103,6 +103,11 @@ public sealed class ArchiveLosses
         Until = entry.Events > 0 ? entry.LastTime : entry.Ordered,
         Events = entry.Events,
     };
+
+    // An eviction that has left a hole does not explain what is missing before that.
+    private bool IsEvictedUpTo(ArchiveView view, string channel, ulong last) =>
+        _archive.Evicted.GetValueOrDefault(channel) is var evicted && evicted >= last
+        && !view.Range.Expired.Covers(channel, evicted, evicted);
 
     private bool IsStored(ArchiveView view, string channel, LostSpan span, DateTimeOffset now)
     {
@@ -195,7 +200,7 @@ public sealed class ArchiveLosses
     {
         var last = view.Reaches[channel].Stored.Runs[0].First - 1;
         var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
-        if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(channel) >= last) return [];
+        if (gap.Last == 0 || IsEvictedUpTo(view, channel, last)) return [];
 
         if (FindEndOfGap(view, last, now) is not { } until || IsBeyondRetention(channel, last, until, now)) return [];
         var cutoff = CutoffOf(channel, now);

@@ -2,6 +2,7 @@ using System.Collections.ObjectModel;
 using System.Globalization;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
+using Massif.Events;
 
 namespace Massif.Archive;
 
@@ -41,6 +42,11 @@ public sealed record ArchiveOptions(string Directory, int Days)
 
     /// <summary>Gets the cold tier, which requires segments; null for none. With one, size limits bound only the local copies.</summary>
     public ColdOptions? Cold { get; init; }
+
+    /// <summary>
+    /// Gets whether held files count against the size limit. If not, the archive grows beyond it by their size.
+    /// </summary>
+    public bool HoldsTakeRoom { get; init; }
 
     /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from a columnar archive.</summary>
     public IArchiveMembers? Members { get; init; }
@@ -82,6 +88,9 @@ public sealed record ArchiveRange(ulong First, ulong Last, long Events, long Byt
     /// </summary>
     public IReadOnlyDictionary<string, ulong> Channels { get; init; } = ReadOnlyDictionary<string, ulong>.Empty;
 
+    /// <summary>Gets the holes that retention has left after held events.</summary>
+    public ExpiredRanges Expired { get; init; } = ExpiredRanges.None;
+
     /// <summary>Gets the part of <see cref="Bytes"/> that is on members.</summary>
     public long MemberBytes { get; init; }
 
@@ -89,8 +98,19 @@ public sealed record ArchiveRange(ulong First, ulong Last, long Events, long Byt
     public bool Has(SearchQuestion question)
     {
         ArgumentNullException.ThrowIfNull(question);
-        return question.First >= First && question.Last <= Last && Channels.Keys.Union(question.Channels.Keys)
-            .All(channel => question.FirstOf(channel) >= Channels.GetValueOrDefault(channel, First));
+        return question.First >= First && question.Last <= Last && SkipsHoles(question)
+            && Channels.Keys.Union(question.Channels.Keys)
+                .All(channel => question.FirstOf(channel) >= Channels.GetValueOrDefault(channel, First));
+    }
+
+    private bool SkipsHoles(SearchQuestion question)
+    {
+        if (Expired.IsEmpty || question.Expired is not { } skipped) return true;
+        var asked = from channel in Expired.Channels.Union(skipped.Channels).Union(question.Channels.Keys)
+                    from hole in Expired.Of(channel)
+                    let first = Math.Max(hole.First, question.FirstOf(channel))
+                    select (Channel: channel, First: first, Last: Math.Min(hole.Last, question.Last));
+        return asked.All(part => part.First > part.Last || skipped.Covers(part.Channel, part.First, part.Last));
     }
 }
 

@@ -100,7 +100,8 @@ public sealed class ArchiveRepair
             {
                 var next = Math.Max(_starts.FirstOf(name), _starts.ApartFrom(name));
                 var own = blocks.Where(block => block.File.Channel == name).Select(block => (block.Head.First, block.Head.Last))
-                    .Concat(view.Cold.RunsOf(name).Select(run => (run.First, run.Last))).Order();
+                    .Concat(view.Cold.RunsOf(name).Select(run => (run.First, run.Last)))
+                    .Concat(view.Range.Expired.Of(name)).Order();
                 foreach (var (first, last) in own.Append((end, end)))
                 {
                     if (first > next) spans.Add(new(new(new(name, []), next, first - 1), OnMissing));
@@ -151,6 +152,24 @@ public sealed class ArchiveRepair
         }
     }
 
+    /// <summary>Turns the end of a gap into a hole, because its events have expired in other archives.</summary>
+    /// <param name="patch">The patch for which no copy was found.</param>
+    /// <param name="first">The first expired position.</param>
+    /// <returns>False if the patch is not for a gap, or if objects have been adopted meanwhile.</returns>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public bool SkipExpired(ArchivePatch patch, ulong first)
+    {
+        ArgumentNullException.ThrowIfNull(patch);
+        var (channels, _, last) = patch.Span;
+        lock (_gate)
+        {
+            if (patch.Adoptions != _files.Adoptions) return false;
+            _starts.SkipExpired(channels.FileChannel, channels.Except, first, last);
+            _publish();
+            return true;
+        }
+    }
+
     internal static ulong ReadSingleCoreUntil(string directory)
     {
         var path = Path.Combine(directory, SingleCoreFile);
@@ -166,6 +185,8 @@ public sealed class ArchiveRepair
         var known = (channels.Only is null ? [] : view.Apart[channels.Only]).Where(run => run.First <= position).DefaultIfEmpty()
             .MaxBy(run => run.Last);
         if (view.Cold.RunUpTo(channels.FileChannel, position) is var cold && cold.Last > known.Last) known = (cold.First, cold.Last);
+        var hole = view.Range.Expired.RunUpTo(ChannelSplitter.Others, position);
+        if (channels.Only is null && hole.Last > known.Last) known = hole;
         var read = 0;
         var local = view.Blocks.Where(block => block.Head.First <= position).OrderByDescending(block => block.Head.Last);
         var mixed = view.SharedColdBlocks(known.Last + 1, Math.Min(position, Math.Max(apart, 1) - 1));

@@ -34,7 +34,7 @@ public sealed class ArchiveView
         WriteOffs = writeOffs ?? WriteOffSet.Empty;
         Apart = starts.Runs(tail.Next - 1);
         _apartFrom = Apart.Keys.ToDictionary(name => name, starts.ApartFrom);
-        Reaches = FindReaches(ArchiveFiles.RunsOfShared(files, Cold, tail.From), starts);
+        Reaches = FindReaches(ArchiveFiles.RunsOfShared(files, Cold, starts.Holes, tail.From), starts);
         var first = Reaches[ChannelSplitter.Others].First;
         var events = Cold.Events + files.Sum(file => Cold.Overlaps(file.Channel, file.First, file.Last)
             ? Cold.Uncovered(file.Blocks).Sum(block => (long)block.Head.Events)
@@ -42,6 +42,7 @@ public sealed class ArchiveView
         Range = new(first, tail.Next - 1, events, files.Sum(file => file.Length))
         {
             Channels = starts.Firsts(first, name => Reaches[name].First),
+            Expired = starts.Expired,
             MemberBytes = files.OfType<Members.MemberFile>().Sum(file => file.Length),
         };
         Shared = new(null, [.. Apart.Keys.Union(files.Select(file => file.Channel)).Union(Cold.Channels)
@@ -148,6 +149,21 @@ public sealed class ArchiveView
         .OfType<ArchiveBlock>().DistinctBy(block => block.File.Channel).Select(BlockStart.PositionOf)
         .Append(Cold.First ?? ulong.MaxValue).Min();
 
+    /// <summary>Returns the runs of positions at which it may have events, in ascending order.</summary>
+    public IEnumerable<(ulong First, ulong Last)> ListRuns()
+    {
+        var firstBatch = FindFirstBatch();
+        var local = Files.Where(blocks => !blocks.IsEmpty)
+            .Select(blocks => (blocks[0].File.Channel, blocks[0].Head.First, blocks[^1].Head.Last));
+        var cold = Cold.Channels
+            .SelectMany(channel => Cold.RunsOf(channel).Select(run => (Channel: channel, run.First, run.Last)));
+        var runs = from own in local.Concat(cold).GroupBy(piece => piece.Channel)
+                   let holes = new PositionSet(Range.Expired.Of(own.Key).Select(hole => new ColdRun(hole.First, hole.Last)))
+                   from run in holes.Lacking(Math.Max(firstBatch, own.Min(piece => piece.First)), own.Max(piece => piece.Last))
+                   select run;
+        return new PositionSet(runs).Runs.Select(run => (run.First, run.Last));
+    }
+
     /// <summary>Returns about when the oldest searchable batch in the own files of a channel was ordered; null if it has none.</summary>
     public DateTimeOffset? OldestOf(string channel)
     {
@@ -185,6 +201,11 @@ public sealed class ArchiveView
     {
         ArgumentNullException.ThrowIfNull(span);
         if (span.Last > Range.Last) return null;
+        var holes = FindNewestHoles(span);
+        if (holes.TrueForAll(hole => hole.Last >= span.Last))
+            return new(Math.Max(span.First, holes.Max(hole => hole.First)), []) { IsExpired = true };
+        span = span with { First = Math.Max(span.First, holes.Max(hole => hole.Last) + 1) };
+        if (span.First > span.Last) return null;
         var files = _packed.Concat(_fresh).Where(blocks => !blocks.IsEmpty && Overlaps(blocks[0].Head.First, blocks[^1].Head.Last))
             .OrderByDescending(blocks => blocks[^1].Head.Last).ToList();
         var taken = Math.Max(FilesPerCopy, files.Count(blocks => blocks[^1].Head.Last >= span.Last));
@@ -233,6 +254,8 @@ public sealed class ArchiveView
         entries.RemoveAll(entry => IsWrittenOffAndFalse(entry) || lookup?.Excludes(entry) is true);
         var blocks = WithCold(LocalAt(first, question.Last), entries, question, cancel).Where(block => lookup?.TrySkip(block) is not true);
         var readable = blocks.Where(block => !IsWrittenOffAndLost(block) && !IsWrittenOffAndAltered(block));
+        if (question.Expired is { IsEmpty: false } expired)
+            readable = readable.Select(block => MayHave(block, expired) ? block with { Erased = ErasedSet.Empty } : block);
         return [.. readable.Select(block => Erasures?.Hide(block) ?? block).OrderBy(block => block.Head.First)];
     }
 
@@ -252,7 +275,8 @@ public sealed class ArchiveView
     internal long? TimeAfter(ulong position)
     {
         var run = Reaches[ChannelSplitter.Others].Stored.Runs.First(run => run.Last > position);
-        return SharedAt(Math.Max(run.First, position + 1))?.Ordered;
+        var next = Math.Max(run.First, position + 1);
+        return SharedAt(Math.Max(next, Range.Expired.RunUpTo(ChannelSplitter.Others, next).Last + 1))?.Ordered;
     }
 
     /// <summary>Returns the local blocks of an object; null unless all are there and seem intact.</summary>
@@ -266,6 +290,23 @@ public sealed class ArchiveView
     /// <summary>Returns the cold blocks of the shared channels at some positions, newest first. It opens objects as it goes.</summary>
     internal IEnumerable<ArchiveBlock> SharedColdBlocks(ulong first, ulong last) => Cold.Find(ChannelSplitter.Others, first, last)
         .SelectMany(entry => WithCold([], [entry]).Reverse()).Where(block => block.Head.First <= last);
+
+    /// <summary>Returns the newest hole that begins up to the end of a span, for the files of each of its channels.</summary>
+    private List<(ulong First, ulong Last)> FindNewestHoles(ArchiveSpan span)
+    {
+        var channels = Range.Expired.Channels.Where(name => name != ChannelSplitter.Others && span.Channels.Has(name));
+        return [.. channels.Append(span.Channels.FileChannel).Select(name => Range.Expired.RunUpTo(name, span.Last))];
+    }
+
+    /// <summary>Returns whether a block may have events that a question calls expired.</summary>
+    private bool MayHave(ArchiveBlock block, ExpiredRanges expired)
+    {
+        var (channel, first, last) = (block.File.Channel, block.Head.First, block.Head.Last);
+        if (channel != ChannelSplitter.Others) return expired.Overlaps(channel, first, last);
+        var isFresh = block.File is BlockFile { IsPacked: false };
+        return expired.Channels.Any(name => expired.Overlaps(name, first, last)
+            && (isFresh || first < _apartFrom.GetValueOrDefault(name, ulong.MaxValue)));
+    }
 
     // Where a channel's events were in the shared files, the write-offs of those apply to it.
     private Dictionary<string, ChannelReach> FindReaches(PositionSet shared, ChannelStarts starts)

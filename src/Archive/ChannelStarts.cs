@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Globalization;
 using Massif.Archive.Blocks;
+using Massif.Events;
 using Massif.Storage;
 
 namespace Massif.Archive;
@@ -28,6 +29,7 @@ internal sealed class ChannelStarts
     public ChannelStarts(string directory)
     {
         _path = Path.Combine(directory, FileName);
+        Holes = new(directory);
         var stored = File.Exists(_path) ? RegularFile.ReadAllText(_path) : "";
         foreach (var line in stored.Split('\n', StringSplitOptions.RemoveEmptyEntries)) Read(line);
     }
@@ -44,18 +46,27 @@ internal sealed class ChannelStarts
         foreach (var (name, start) in _starts.ToList())
         {
             if (channels.Contains(name)) continue;
-            if (start.First <= first) _starts.Remove(name);
+            if (start.First <= first && Holes.Of(name).Count == 0) _starts.Remove(name);
             else _starts[name] = start with { Apart = ulong.MaxValue }; // Its new events are with the others again.
         }
 
         foreach (var name in channels)
         {
-            if (!_starts.TryGetValue(name, out var start)) _starts[name] = new(first, next);
+            if (!_starts.TryGetValue(name, out var start) || start.Apart == ulong.MaxValue) Holes.Add(name, Holes.Shared);
+            if (!_starts.ContainsKey(name)) _starts[name] = new(first, next);
             else if (start.Apart == ulong.MaxValue) _starts[name] = new(Math.Max(start.First, first), next);
         }
 
         if (_starts.Count > 0 || File.Exists(_path)) Save();
     }
+
+    /// <summary>Gets what has expired after held events. Those positions stay complete here.</summary>
+    public ArchiveHoles Holes { get; }
+
+    /// <summary>Gets the holes of each channel. One that is not apart has those of the shared files too.</summary>
+    public ExpiredRanges Expired => Holes.IsEmpty ? ExpiredRanges.None : new(_starts
+        .Select(one => (one.Key, Holes.Of(one.Key).Concat(one.Value.Apart == ulong.MaxValue ? Holes.Shared : [])))
+        .Append((ChannelSplitter.Others, Holes.Shared)));
 
     /// <summary>Returns the first position of each channel from which the archive has everything.</summary>
     /// <param name="first">The same for the other channels.</param>
@@ -65,7 +76,7 @@ internal sealed class ChannelStarts
         var firsts = _starts.ToDictionary(
             one => one.Key, one => one.Value.Apart == ulong.MaxValue ? Math.Max(firstOf(one.Key), first) : firstOf(one.Key));
         foreach (var (name, own) in firsts.ToList())
-            if (own == first) firsts.Remove(name);
+            if (own == first && Holes.IsEmpty) firsts.Remove(name); // Holes differ by channel, so a backup needs all names.
         return firsts.Count > 0 ? firsts : ReadOnlyDictionary<string, ulong>.Empty;
     }
 
@@ -93,6 +104,39 @@ internal sealed class ChannelStarts
     {
         _starts.TryAdd(channel, new(0, ulong.MaxValue)); // It may have been apart once.
         Change(name => name == channel, start => start.Without(last));
+        Holes.Retain(channel, last + 1, ulong.MaxValue);
+    }
+
+    /// <summary>Notes that files or objects of a channel are about to be deleted, although earlier ones may stay.</summary>
+    /// <param name="channel">Their channel.</param>
+    /// <param name="deleted">Their positions.</param>
+    /// <param name="remainingOf">Returns the positions of the files and objects of a channel that stay.</param>
+    public void Expire(string channel, IEnumerable<ColdRun> deleted, Func<string, PositionSet> remainingOf)
+    {
+        var runs = new PositionSet(deleted).Runs;
+        var remaining = remainingOf(channel);
+        if (channel != ChannelSplitter.Others)
+        {
+            Delete(channel, 0);
+            var widened = runs.Select(run => run with { First = FindStartOfHole(channel, run.First, remaining) });
+            AddOwnHoles(channel, widened, remaining);
+            return;
+        }
+
+        var holes = runs.SelectMany(run => remaining.Lacking(run.First, run.Last)).ToList();
+        foreach (var (name, start) in _starts.Where(one => one.Value.Apart is > 1 and < ulong.MaxValue))
+            AddOwnHoles(name, holes.Select(hole => hole with { Last = Math.Min(hole.Last, start.Apart - 1) }), remainingOf(name));
+        Holes.Add(channel, holes.Select(hole => (hole.First, hole.Last)));
+    }
+
+    /// <summary>
+    /// Notes that the end of a gap has expired elsewhere. For the shared files, it also names the other channels.
+    /// </summary>
+    public void SkipExpired(string channel, IEnumerable<string> except, ulong first, ulong last)
+    {
+        foreach (var name in except) NoteLacking(name, first, last);
+        Holes.Add(channel, [(first, last)]);
+        Complete(channel, first, last);
     }
 
     /// <summary>Notes that the files of a channel are about to be deleted up to a position. Null stands for fresh files.</summary>
@@ -115,17 +159,41 @@ internal sealed class ChannelStarts
         Change(name => name == channel, start => start with { Apart = Math.Max(start.Apart, last + 1) });
 
     /// <summary>Notes that events of all channels up to a position are deleted, except of those that were apart then.</summary>
-    public void DeleteShared(ulong last) => Change(_ => true, start => start.Without(Math.Min(last, start.Apart - 1)));
+    public void DeleteShared(ulong last)
+    {
+        Change(_ => true, start => start.Without(Math.Min(last, start.Apart - 1)));
+        Holes.Retain(ChannelSplitter.Others, last + 1, ulong.MaxValue);
+    }
 
     /// <summary>Notes that nothing before a position is complete.</summary>
-    public void SkipTo(ulong position) => Change(_ => true, start => start.Without(position - 1));
+    public void SkipTo(ulong position)
+    {
+        Change(_ => true, start => start.Without(position - 1));
+        Holes.Retain(null, position, ulong.MaxValue);
+    }
 
     /// <summary>Notes that events from a position on are removed, and others will come.</summary>
-    public void Rewind(ulong next) => Change(_ => true, start => new(
-        Math.Min(start.First, next), start.Apart == ulong.MaxValue ? start.Apart : Math.Min(start.Apart, next))
+    public void Rewind(ulong next)
     {
-        Earlier = start.Earlier.RemoveAll(run => run.Last >= next),
-    });
+        Holes.Retain(null, 0, next - 1);
+        Change(_ => true, start => new(
+            Math.Min(start.First, next), start.Apart == ulong.MaxValue ? start.Apart : Math.Min(start.Apart, next))
+        {
+            Earlier = start.Earlier.RemoveAll(run => run.Last >= next),
+        });
+    }
+
+    // A hole includes the positions before it at which the channel had no events, or each file would leave one of its own.
+    private ulong FindStartOfHole(string channel, ulong first, PositionSet remaining) =>
+        Math.Min(first, Math.Max(remaining.RunUpTo(first).Last + 1, ApartFrom(channel)));
+
+    // A gap stays one, because it may have held events.
+    private void AddOwnHoles(string channel, IEnumerable<ColdRun> runs, PositionSet remaining) => Holes.Add(
+        channel,
+        from run in new PositionSet(runs).Runs
+        from complete in _starts[channel].Earlier.Add((FirstOf(channel), ulong.MaxValue))
+        from hole in remaining.Lacking(Math.Max(run.First, complete.First), Math.Min(run.Last, complete.Last))
+        select (hole.First, hole.Last));
 
     private void Change(Func<string, bool> isMeant, Func<Start, Start> change)
     {

@@ -30,6 +30,7 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     {
         if (entry.Last >= (files.Fresh is [var oldest, ..] ? oldest.First : view.Unwritten) || Has(entry.Channel)) return false;
         if (entry.Last <= retention.DeletedUpTo(entry.Channel) || files.Discarded.Contains(entry.Hash)) return false;
+        if (view.Range.Expired.Overlaps(entry.Channel, entry.First, entry.Last)) return false;
         return entry.Channel == ChannelSplitter.Others
             ? !MixedIn(entry, view.Shared).Any(Has)
             : view.Apart.ContainsKey(entry.Channel) && (entry.First >= starts.ApartFrom(entry.Channel) || !MayBeShared(entry));
@@ -53,27 +54,23 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
             starts.Complete(channel, run.First, run.Last);
     }
 
-    /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks, or earlier ones.</summary>
+    /// <summary>Returns whether an object is beyond its retention, and no hold keeps it.</summary>
+    public bool HasExpired(ColdObject entry, DateTimeOffset now) => entry.Ordered < CutoffOf(entry.Channel, now)
+        && !retention.Held.Of(entry.Channel, retention.Held.Current).Exists(hold => hold.Keeps(entry.Earliest, entry.Ordered));
+
+    /// <summary>Leaves a hole in place of an expired object that <see cref="CanAdopt"/> accepts.</summary>
+    public void SkipExpired(ColdObject entry)
+    {
+        starts.SkipExpired(entry.Channel, entry.ListExcept(), entry.First, entry.Last);
+        files.Adoptions++;
+    }
+
+    /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks.</summary>
     public void Expire(DateTimeOffset now, FutureObjects future)
     {
-        AwaitsHolds = false;
-        foreach (var channel in files.Cold.Channels)
-        {
-            var cutoff = Retention.TimeOf(retention.Held.Limit(channel, retention.Cutoff(now, retention.DaysOf(channel))));
-            var local = files.Packed.FirstOrDefault(file => file.Channel == channel)?.First ?? ulong.MaxValue;
-            var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
-                .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
-            if (old is null) continue;
-            AwaitsHolds = !retention.Held.Confirm() || retention.Held.SinceOf(channel) <= ColdObject.TimeOf(old.Ordered);
-            if (AwaitsHolds) return;
-            var present = Retention.TimeOf(now);
-            var ahead = files.Cold.Find(channel, 0, old.Last, page => page.Newest > present).Where(entry => entry.Ordered > present);
-            future.Add(ahead, old.Ordered);
-            if (channel == ChannelSplitter.Others) starts.DeleteShared(old.Last);
-            else starts.Delete(channel, old.Last);
-            retention.NoteDeleted(channel, old.Last);
-            files.ChangeCold(channel, new(0, old.Last));
-        }
+        var holds = retention.Held.Current;
+        AwaitsHolds = !files.Cold.Channels.All(
+            channel => TryExpireOldest(channel, holds, now, future) && TryExpireAfterHolds(channel, holds, now));
     }
 
     /// <summary>Removes the objects that reach beyond a position, after fetching their blocks up to it.</summary>
@@ -91,6 +88,54 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     /// <summary>Returns the channels with their own files here of which a shared object may have events.</summary>
     private static IEnumerable<string> MixedIn(ColdObject entry, ChannelSelection shared) =>
         entry.IsMixed ? shared.Except : shared.Except.Except(entry.ListExcept());
+
+    private long CutoffOf(string channel, DateTimeOffset now) =>
+        Retention.TimeOf(retention.Cutoff(now, retention.DaysOf(channel)));
+
+    /// <summary>Removes those that precede all holds and local files. Returns false if it must wait for the holds.</summary>
+    private bool TryExpireOldest(string channel, IReadOnlyList<HeldPeriod> holds, DateTimeOffset now, FutureObjects future)
+    {
+        var cutoff = retention.Held.Of(channel, holds).Select(hold => Retention.TimeOf(hold.KeptSince))
+            .Append(CutoffOf(channel, now)).Min();
+        var local = files.Packed.FirstOrDefault(file => file.Channel == channel)?.First ?? ulong.MaxValue;
+        var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
+            .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
+        if (old is null) return true;
+        if (!retention.Held.Confirm(holds)) return false;
+        var present = Retention.TimeOf(now);
+        var ahead = files.Cold.Find(channel, 0, old.Last, page => page.Newest > present).Where(entry => entry.Ordered > present);
+        future.Add(ahead, old.Ordered);
+        if (channel == ChannelSplitter.Others) starts.DeleteShared(old.Last);
+        else starts.Delete(channel, old.Last);
+        retention.NoteDeleted(channel, old.Last);
+        files.ChangeCold(channel, new(0, old.Last));
+        return true;
+    }
+
+    /// <summary>Removes those after the end of a hold, which leaves holes. Returns false if it must wait for the holds.</summary>
+    private bool TryExpireAfterHolds(string channel, IReadOnlyList<HeldPeriod> holds, DateTimeOffset now)
+    {
+        var own = retention.Held.Of(channel, holds);
+        if (!own.Exists(hold => hold.Until is not null)) return true;
+        var (start, cutoff) = (own.Min(hold => Retention.TimeOf(hold.KeptSince)), CutoffOf(channel, now));
+        var local = new PositionSet(ArchiveFiles.RunsOf(files.PackedOf(channel)));
+        var expired = new PositionSet(
+            from entry in files.Cold.Find(channel, 0, ulong.MaxValue, page => page.Oldest < cutoff && !IsHeldEntirely(page))
+            where entry.Ordered >= start && entry.Ordered < cutoff && local.RunUpTo(entry.Last).Last < entry.First
+            where !own.Exists(hold => hold.Keeps(entry.Earliest, entry.Ordered))
+            select new ColdRun(entry.First, entry.Last));
+        if (expired.Runs.Count == 0) return true;
+        if (!retention.Held.Confirm(holds)) return false;
+        starts.Expire(channel, expired.Runs, RemainingOf);
+        foreach (var run in expired.Runs) files.ChangeCold(channel, run);
+        return true;
+
+        // Such a page is not read, so that a long hold costs nothing here.
+        bool IsHeldEntirely(CatalogPage page) => own.Exists(hold => hold.Keeps(page.Newest, page.Oldest));
+
+        PositionSet RemainingOf(string name) => new(ArchiveFiles.RunsOf(files.PackedOf(name)).Concat(
+            files.Cold.RunsOf(name).SelectMany(run => name == channel ? expired.Lacking(run.First, run.Last) : [run])));
+    }
 
     /// <summary>Returns whether the events of an object of one channel belong in the shared files, or may be in them.</summary>
     private bool MayBeShared(ColdObject entry) => starts.ApartFrom(entry.Channel) == ulong.MaxValue

@@ -159,17 +159,52 @@ public sealed class ColdTier : IColdHost
                 .Append(_retention.Held.Limit(channel, _retention.Cutoff(now, _retention.DaysOf(channel)))).Min());
     }
 
-    /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
+    /// <summary>
+    /// Returns the periods that this core does not need despite <see cref="Needs"/>: those after the end of a hold.
+    /// </summary>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public IEnumerable<ColdInterval> ListUnneeded(DateTimeOffset now)
+    {
+        var view = _archive.View;
+        return view.Range.Expired.Channels.SelectMany(channel => HolePeriods.Find(
+            view.Cold, view.Range.Expired, channel, _retention.Held.Of(channel, _retention.Held.Current),
+            _retention.Cutoff(now, _retention.DaysOf(channel)))).Distinct();
+    }
+
+    /// <summary>Leaves holes in place of those objects of a backup that have expired since, and that the store lacks.</summary>
+    /// <exception cref="IOException">The store does not work, or a key is missing.</exception>
+    public async Task SkipExpiredAsync(IEnumerable<ColdObject> entries, DateTimeOffset now, CancellationToken cancel)
+    {
+        var expired = entries.Where(entry => _retention.Held.SinceOf(entry.Channel) is not null)
+            .Where(entry => _history.HasExpired(entry, now)).ToList();
+        var intact = await FindIntactAsync(expired, now, cancel);
+        foreach (var entry in expired.ExceptBy(intact.Select(one => one.Hash), one => one.Hash))
+        {
+            _archive.Change(() =>
+            {
+                if (_history.CanAdopt(entry, _archive.View)) _history.SkipExpired(entry);
+            });
+        }
+    }
+
+    /// <summary>Gets what the sweeps have done.</summary>
     public SweepCounts Swept => _writer.Swept;
 
     /// <summary>Deletes the objects that no core needs, given the <see cref="Needs"/> of all other cores. Returns their number.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
+    public Task<int> SweepAsync(
+        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel) =>
+        SweepAsync(others, unneeded: [[]], now, cancel);
+
+    /// <summary>The same, also given <see cref="ListUnneeded"/> of all other cores.</summary>
+    /// <exception cref="IOException">The store does not work.</exception>
     public async Task<int> SweepAsync(
-        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel)
+        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, IEnumerable<IEnumerable<ColdInterval>> unneeded,
+        DateTimeOffset now, CancellationToken cancel)
     {
         var needs = others.Append(Needs(now)).ToList();
         Reader.NeededFrom = needs.Min(core => core.Values.Append(core.GetValueOrDefault(ChannelSplitter.Others)).Min());
-        var deleted = await _writer.SweepAsync(needs, now, cancel);
+        var deleted = await _writer.SweepAsync(new StoreNeeds(needs, unneeded.Append(ListUnneeded(now))).Include, now, cancel);
         return deleted + await _future.SweepAsync(Reader.Options.Store, needs, now, cancel);
     }
 

@@ -65,9 +65,11 @@ public sealed class EventArchive : IDisposable
         _block = new() { KeepsBuffer = options.Group is null };
         _retention = new(options);
         _files = new(options, _retention);
-        _from = Next = options.Mark.NextAfter(_files.All.Select(file => file.Last).Append(_files.Cold.Last).Max());
+        var holes = new ArchiveHoles(options.Directory);
+        var ends = _files.All.Select(file => file.Last).Concat(holes.Shared.Select(hole => hole.Last));
+        _from = Next = options.Mark.NextAfter(ends.Append(_files.Cold.Last).Max());
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
-        var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, _from).Runs[^1].First;
+        var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, holes, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
         Erasures = new(this, _files, _retention, _offloader, _cache);
@@ -257,7 +259,7 @@ public sealed class EventArchive : IDisposable
         if (_files.Open is { } open && (_options.Cold is null ? _retention.IsLongFresh(open, Retention.TimeOf(now)) : IsIdle))
             _files.Close();
         PackFullFiles();
-        Delete(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes, evicts: !HasColdHistory));
+        _files.Expire(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes, evicts: !HasColdHistory), _starts);
         Publish();
     }
 
@@ -473,15 +475,6 @@ public sealed class EventArchive : IDisposable
 
     private bool IsFull(BlockFile fresh) => fresh.Length >= _options.FileBytes || fresh.Blocks.Count >= BlocksPerFile
         || (fresh.Events >= 2 * BlockBuilder.EventsMax && _offloader is not { CanPlace: true });
-
-    private void Delete(List<ArchiveFile> files)
-    {
-        if (files.Count == 0) return;
-        foreach (var alike in files.GroupBy(file => file is BlockFile { IsPacked: false } ? null : file.Channel))
-            _starts.DeleteFiles(alike.Key, alike.Max(file => file.Last));
-        _files.Remove(files);
-        _retention.Evictions.Save();
-    }
 
     // This runs at every commit, so its cost depends on the number of files and not on that of blocks.
     private ArchiveView Publish()

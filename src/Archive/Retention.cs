@@ -8,20 +8,21 @@ internal sealed class Retention(ArchiveOptions options)
 {
     private const long NanosecondsPerDay = 86_400_000_000_000;
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
+    private const int RoomShares = 10; // Other events keep a tenth of the limit. If holds need it too, intake waits.
 
     private readonly Dictionary<string, ulong> _deleted = [];
     private readonly ExpiryClockFile _clock =
         options.Group?.Clock ?? new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
     private readonly BlockStart _start = new();
     private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
-    private IReadOnlyList<HoldStart> _holds = [];
+    private IReadOnlyList<HeldPeriod> _holds = [];
     private ulong _deletedOfAll;
     private long _cutoff;
 
     /// <summary>Gets what the size limits have deleted.</summary>
     public Evictions Evictions { get; } = new(options.Directory);
 
-    /// <summary>Gets the legal holds. They only take files off the list, so that held files cost no other channel its room.</summary>
+    /// <summary>Gets the legal holds.</summary>
     public HeldFiles Held { get; } = new();
 
     /// <summary>Gets the size limit of the last run. For any thread.</summary>
@@ -70,20 +71,23 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Returns the same for a packed file.</summary>
     public bool IsLongPacked(ArchiveFile file, long time) => IsLong(file, time, DaysOf(file.Channel));
 
-    /// <summary>Returns the files to delete, and records those that a size limit evicts.</summary>
+    /// <summary>
+    /// Returns the files to delete before and after the start of any hold, and records those that a limit evicts.
+    /// </summary>
     /// <param name="packed">The packed files, oldest first.</param>
     /// <param name="fresh">The files of new blocks, oldest first.</param>
     /// <param name="now">The reading of the wall clock.</param>
     /// <param name="limitBytes">How large all files may be.</param>
     /// <param name="evicts">Whether size limits delete events. With a cold tier, they only drop copies.</param>
-    public List<ArchiveFile> Expired(
+    public (List<ArchiveFile> Oldest, List<ArchiveFile> Later) Expired(
         IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, DateTimeOffset now, long limitBytes, bool evicts)
     {
         var cutoffs = options.Channels.Select(channel => channel.Days).Append(options.Days).Distinct()
             .ToDictionary(days => days, days => TimeOf(Cutoff(now, days)));
         var lag = TimeSpan.FromTicks((TimeOf(now) - cutoffs[options.Days]) / TimeSpan.NanosecondsPerTick) - TimeSpan.FromDays(options.Days);
         _usage = _usage with { LimitBytes = limitBytes, ExpiryLag = lag };
-        RetryIfNewHolds();
+        var holds = Held.Current;
+        RetryIfNew(holds);
         if (cutoffs[options.Days] < _cutoff - NanosecondsPerDay) _deleted.Clear(); // The clock was wrong, so back-fill may try again.
         _cutoff = cutoffs[options.Days];
 
@@ -91,13 +95,20 @@ internal sealed class Retention(ArchiveOptions options)
         var lastOld = packed.Where(file => file.Ordered < cutoffs[DaysOf(file.Channel)]).GroupBy(file => file.Channel)
             .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
         var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
-        var evicted = evicts ? OverLimits([.. isOld[false]], fresh, limitBytes) : [];
-        var isConfirmed = (evicted.Count == 0 && !isOld[true].Any()) || Held.Confirm(); // First, so that it covers the holds below.
-        var isHeld = Held.Among(packed);
-        var heldBytes = isOld[true].Concat(evicted).Where(isHeld).Sum(file => file.Length);
-        _usage = _usage with { HeldBytes = heldBytes, AwaitsHolds = !isConfirmed };
-        if (!isConfirmed) return [];
-        evicted.RemoveAll(file => isHeld(file));
+        var (held, later) = Held.Among(packed, fresh, holds);
+        var evicted = evicts ? OverLimits([.. isOld[false]], fresh, limitBytes, held) : [];
+        _usage = _usage with
+        {
+            HeldBytes = isOld[true].Concat(evicted).Where(held.Contains).Sum(file => file.Length),
+            IsFull = evicts && options.HoldsTakeRoom && BytesOf(held) > limitBytes - (limitBytes / RoomShares),
+        };
+
+        // A file of new blocks has all channels, so its deletion would take all earlier files with it.
+        evicted.RemoveAll(file => held.Contains(file) || (holds.Count > 0 && file is BlockFile { IsPacked: false }));
+        List<ArchiveFile> expired = [.. isOld[true].Where(file => !held.Contains(file)), .. evicted];
+        var isConfirmed = expired.Count == 0 || Held.Confirm(holds);
+        _usage = _usage with { AwaitsHolds = !isConfirmed };
+        if (!isConfirmed) return ([], []);
         foreach (var file in evicted)
         {
             var others = file is BlockFile { IsPacked: false } ? options.Channels.Select(channel => channel.Name) : [];
@@ -105,23 +116,22 @@ internal sealed class Retention(ArchiveOptions options)
         }
 
         Evictions.Save();
-        List<ArchiveFile> expired = [.. isOld[true].Where(file => !isHeld(file)), .. evicted];
-        foreach (var file in expired)
+        var oldest = expired.FindAll(file => !later.Contains(file));
+        foreach (var file in oldest)
         {
             if (file is BlockFile { IsPacked: false }) _deletedOfAll = file.Last;
             else NoteDeleted(file.Channel, file.Last);
         }
 
-        return expired;
+        return (oldest, expired.FindAll(later.Contains));
     }
 
     private static bool IsLong(ArchiveFile file, long time, int days) =>
         Math.Abs(time - file.Blocks[0].Head.Ordered) > days * NanosecondsPerDay / FilesPerAge;
 
     // Other cores may still have what this one has deleted shortly before a hold.
-    private void RetryIfNewHolds()
+    private void RetryIfNew(IReadOnlyList<HeldPeriod> holds)
     {
-        var holds = Held.Current;
         if (holds.Except(_holds).Any())
         {
             _deleted.Clear();
@@ -129,6 +139,16 @@ internal sealed class Retention(ArchiveOptions options)
         }
 
         _holds = holds;
+    }
+
+    private long BytesOf(HashSet<ArchiveFile> held) => held.Count == 0 ? 0 : held.Sum(file => file.Length) + Held.SealBytes;
+
+    private List<ArchiveFile> OverLimits(
+        List<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long limitBytes, HashSet<ArchiveFile> held)
+    {
+        if (!options.HoldsTakeRoom || held.Count == 0) return OverLimits(packed, fresh, limitBytes);
+        var room = Math.Max(limitBytes - BytesOf(held), limitBytes / RoomShares);
+        return OverLimits([.. packed.Except(held)], [.. fresh.Except(held)], room);
     }
 
     /// <summary>Returns the oldest files that exceed the limit of their channel, or that of the archive.</summary>

@@ -27,9 +27,10 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
     {
         var local = from block in _view.Blocks
                     let head = block.Head
-                    where head.Events > 0 && IsExpired(block.File.Channel, head.Ordered) && !_view.Cold.Covers(block)
+                    where head.Events > 0 && IsExpired(block.File.Channel, block.File.Earliest, head.Ordered)
+                    where !_view.Cold.Covers(block)
                     select new LostPiece(head.Events, IsObject: false, ColdObject.TimeOf(head.FirstTime), ColdObject.TimeOf(head.LastTime));
-        return local.Concat(ListObjects().Where(entry => IsExpired(entry.Channel, entry.Ordered)).Select(PieceOf));
+        return local.Concat(ListObjects().Where(IsExpired).Select(PieceOf));
     }
 
     /// <summary>Returns the objects that would not expire, but whose key or whose copy in a store is missing.</summary>
@@ -41,7 +42,7 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
     public async Task<IEnumerable<LostPiece>> FindUnreachableAsync(
         IColdStore? store, bool isMoved, Func<string, bool> hasKey, CancellationToken cancel)
     {
-        var needed = ListObjects().Where(entry => !IsExpired(entry.Channel, entry.Ordered));
+        var needed = ListObjects().Where(entry => !IsExpired(entry));
         if (store is null) return needed.Select(PieceOf);
 
         // Only names of the catalog are held in memory, however many the store lists. Any copy will do if it has the right length.
@@ -94,6 +95,8 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
 
     private IEnumerable<ColdObject> ListObjects() => _view.Cold.FindEvents(0, ulong.MaxValue);
 
-    private bool IsExpired(string channel, long ordered) =>
-        cutoffOf(channel) is { } cutoff && ColdObject.TimeOf(ordered) < archive.Held.Limit(channel, cutoff);
+    private bool IsExpired(ColdObject entry) => IsExpired(entry.Channel, entry.Earliest, entry.Ordered);
+
+    private bool IsExpired(string channel, long earliest, long ordered) => ColdObject.TimeOf(ordered) < cutoffOf(channel)
+        && !archive.Held.Of(channel, archive.Held.Current).Exists(hold => hold.Keeps(earliest, ordered));
 }

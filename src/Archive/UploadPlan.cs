@@ -66,7 +66,8 @@ internal sealed record UploadPlan(ArchiveView View, Dictionary<string, ulong> Ap
         var (channel, first) = (block.File.Channel, block.Head.First);
         if (View.Apart.GetValueOrDefault(channel)?.Find(run => run.First <= first && run.Last >= first) is not { Last: > 0 } complete)
             return first;
-        var free = Math.Max(previous, View.Cold.RunUpTo(channel, first).Last) + 1;
+        var expired = View.Range.Expired.RunUpTo(channel, first).Last;
+        var free = Math.Max(Math.Max(previous, expired), View.Cold.RunUpTo(channel, first).Last) + 1;
         return Math.Min(first, Math.Max(free, Math.Max(complete.First, ApartFrom[channel])));
     }
 }

@@ -243,6 +243,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _durability.AskDeferred(now);
         _path.Release(now);
         _durability.PassPositions(now.Now);
+        Modules.Space.Apply(Tenants, now.Now);
         Tenants.Pauses.ResumeDue(now.Now);
         _reports.ReportQuotas(now);
         Modules.EndTurn(_reports, now);

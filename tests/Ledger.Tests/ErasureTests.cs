@@ -30,6 +30,19 @@ public sealed class ErasureTests : IDisposable
     }
 
     [Fact]
+    public async Task An_erasure_that_names_a_tenant_spares_the_entries_of_others()
+    {
+        var (ofAcme, ofBeta) = (_ledger.Add(LeafKind.Alarm, [1], "@acme"), _ledger.Add(LeafKind.Alarm, [2], "@beta"));
+        await _copy.FillAsync(_ledger);
+        _ledger.Add(LeafKind.Erase, null, Leaf.FieldsOfErasure([Erased, ofAcme, ofBeta], "acme"));
+        await _copy.FillAsync(_ledger);
+        var reader = await _copy.OpenAsync(_ledger.Tree.Head);
+        Assert.Equal([ofAcme], await reader.ReadErasedAsync(0, default));
+        var missing = reader.ReadAsync(0, leaf => leaf.Commitment is not null, default).Where(entry => entry.Body is null);
+        Assert.Equal([ofAcme], await missing.Select(entry => entry.Index).ToListAsync());
+    }
+
+    [Fact]
     public async Task A_new_copy_never_gets_an_erased_body()
     {
         _ledger.AddErasure(Erased);

@@ -41,9 +41,9 @@
 
 - name: An object is deleted once any core no longer needs it
   patches:
-    - file: src/Archive/Cold/ColdWriter.cs
-      find: 'floors.Exists('
-      replace: 'floors.TrueForAll('
+    - file: src/Archive/Holds/StoreNeeds.cs
+      find: '_starts.Exists('
+      replace: '_starts.TrueForAll('
   scenario: ColdStore
   replicas: 4
   violates: [ObjectKept]
@@ -51,8 +51,8 @@
 
 - name: A sweep ignores the retention of a channel
   patches:
-    - file: src/Archive/Cold/ColdWriter.cs
-      find: 'core.Tagged[tag].DefaultIfEmpty(core.Others).Min()'
+    - file: src/Archive/Holds/StoreNeeds.cs
+      find: 'core.ByTag[tag].DefaultIfEmpty(core.Others).Min()'
       replace: 'core.Others'
   scenario: ColdStore
   replicas: 4
@@ -92,8 +92,8 @@
 - name: The catalog never expires
   patches:
     - file: src/Archive/ColdHistory.cs
-      find: 'if (old is null) continue;'
-      replace: 'if (old?.Last is null or > 0) continue;'
+      find: 'if (old is null) return true;'
+      replace: 'if (old?.Last is null or > 0) return true;'
   scenario: ColdStore
   replicas: 4
   violates: [ExpiredDeleted]

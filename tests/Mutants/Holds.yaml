@@ -52,9 +52,9 @@
 - name: Ledger erasure ignores the tenants' holds
   patches:
     - file: src/Replicated/Holds/HeldStores.cs
-      find: 'provider.WithTenants.Select(check)'
-      replace: 'provider.WithTenants.Take(1).Select(check)'
-  test: TenantHoldTests.A_hold_covers_only_its_tenant_and_what_all_share
+      find: 'provider.WithTenants.FirstOrDefault('
+      replace: 'provider.WithTenants.Take(1).FirstOrDefault('
+  test: TenantHoldTests.A_hold_covers_only_the_events_and_ledger_entries_of_its_tenant
 
 - name: The holds of a removed tenant are dropped
   patches:
@@ -115,22 +115,22 @@
 - name: Held files expire
   patches:
     - file: src/Archive/Retention.cs
-      find: 'isOld[true].Where(file => !isHeld(file))'
+      find: 'isOld[true].Where(file => !held.Contains(file))'
       replace: 'isOld[true]'
   test: HoldTests.Held_events_are_found_beyond_their_retention_until_the_hold_is_lifted
 
 - name: Held files are evicted
   patches:
     - file: src/Archive/Retention.cs
-      find: 'evicted.RemoveAll(file => isHeld(file));'
-      replace: ''
+      find: 'held.Contains(file) || (holds.Count > 0'
+      replace: '(holds.Count > 0'
   test: HoldTests.A_size_limit_evicts_only_what_precedes_a_hold
 
 - name: New files are evicted under a hold
   patches:
-    - file: src/Archive/Holds/HeldFiles.cs
-      find: 'var earliest = SinceOf(null);'
-      replace: 'var earliest = SinceOf(null)?.AddDays(1);'
+    - file: src/Archive/Retention.cs
+      find: 'held.Contains(file) || (holds.Count > 0 && file is BlockFile { IsPacked: false })'
+      replace: 'held.Contains(file) && file is not BlockFile { IsPacked: false }'
   test: HoldTests.A_size_limit_evicts_no_new_file_under_a_hold
 
 - name: A channel's hold misses its events in the shared files
@@ -143,7 +143,7 @@
 - name: Files are deleted before the holds are known
   patches:
     - file: src/Archive/Retention.cs
-      find: 'if (!isConfirmed) return [];'
+      find: 'if (!isConfirmed) return ([], []);'
       replace: ''
   test: HoldTests.Nothing_is_deleted_before_the_holds_are_confirmed
 
@@ -164,8 +164,8 @@
 - name: Cold objects expire before the holds are known
   patches:
     - file: src/Archive/ColdHistory.cs
-      find: '!retention.Held.Confirm() || '
-      replace: ''
+      find: 'if (old is null) return true;'
+      replace: 'if (old is null) return true; files.ChangeCold(channel, new(0, old.Last));'
   test: HoldTests.Cold_objects_stay_while_they_are_held_or_the_holds_are_unknown
 
 - name: A new core does not claim held objects
@@ -185,8 +185,8 @@
 - name: A hold on all channels keeps no cold object
   patches:
     - file: src/Archive/Holds/HeldFiles.cs
-      find: 'Current.Where(hold => Concerns(hold, files))'
-      replace: 'Current.Where(hold => hold.Channel is not null && Concerns(hold, files))'
+      find: 'holds.Where(hold => Concerns(hold, files))'
+      replace: 'holds.Where(hold => hold.Channel is not null && Concerns(hold, files))'
   scenario: Holds
   replicas: 4
   violates: [Restored, Searchable, Recovered, ObjectKept, CopyKept]
@@ -201,3 +201,108 @@
   replicas: 4
   violates: [RecordIsComplete]
   seed: 0
+
+- name: A hold has no end
+  patches:
+    - file: src/Archive/Holds/HeldFiles.cs
+      find: 'following.Where(file => hold.EndsAfter(file.Earliest))'
+      replace: 'following'
+  test: HoleTests.Events_after_the_end_of_a_hold_expire_and_their_hole_is_no_loss
+
+- name: A held event that was ordered late expires
+  patches:
+    - file: src/Archive/Holds/HeldFiles.cs
+      find: 'hold.EndsAfter(file.Earliest)'
+      replace: 'hold.EndsAfter(file.Blocks[0].Head.Ordered)'
+  test: HoleTests.An_event_that_waited_in_a_spool_until_after_the_hold_stays
+
+- name: A hole counts as the start of the archive
+  patches:
+    - file: src/Archive/Holds/HeldFiles.cs
+      find: 'later.UnionWith(following);'
+      replace: ''
+  test: HeldHistoryTests.A_core_that_expires_what_it_has_just_fetched_still_goes_on_to_the_held_events
+
+- name: A search ignores the holes of other cores
+  patches:
+    - file: src/Archive/ArchiveView.cs
+      find: 'MayHave(block, expired) ?'
+      replace: '!MayHave(block, expired) ?'
+  test: HoleTests.Archives_with_different_holes_agree_on_a_question_that_leaves_out_both
+
+- name: One core hides events from a search as expired
+  patches:
+    - file: src/Client/Losses/HoleVote.cs
+      find: 'ClaimedBy(faults + 1, claims)'
+      replace: 'ClaimedBy(faults, claims)'
+  test: HoleVoteTests.A_search_leaves_out_only_what_has_expired_on_a_correct_core
+
+- name: One core makes back-fill skip events as expired
+  patches:
+    - file: src/Mis.Core/Healing/CopyFetcher.cs
+      find: 'rank >= faults ||'
+      replace: 'rank >= faults - 1 ||'
+  test: HeldHistoryTests.A_new_core_skips_a_hole_that_f_plus_1_cores_report_and_fetches_the_held_events
+
+- name: One core deletes the cold objects of its hole
+  patches:
+    - file: src/Archive/Holds/StoreNeeds.cs
+      find: '_holes.Exists('
+      replace: '_holes.TrueForAll('
+  test: HoleTests.Cold_objects_after_the_end_of_a_hold_are_deleted_once_no_core_needs_them
+
+- name: The seals of held events expire
+  patches:
+    - file: src/Mis.Core/Ledgers/SealRetention.cs
+      find: 'IsCurrent(seal) || IsHeld(seal) ||'
+      replace: 'IsCurrent(seal) ||'
+  test: HeldHistoryTests.Held_events_stay_provable_and_the_seals_after_them_expire
+
+- name: A hold keeps all later seals
+  patches:
+    - file: src/Mis.Core/Ledgers/SealRetention.cs
+      find: ' && seal.NumberAt(0) <= (long)run.Last'
+      replace: ''
+  test: HeldHistoryTests.The_seals_after_the_last_event_of_a_tenant_with_a_hold_expire
+
+- name: Held seals take no room of their tenant
+  patches:
+    - file: src/Archive/Retention.cs
+      find: ' + Held.SealBytes'
+      replace: ''
+  test: HoleTests.Held_files_and_seals_take_the_room_of_a_tenant_until_it_is_full
+
+- name: A full tenant still gets credit (R19)
+  patches:
+    - file: src/Mis.Core/Host/FullTenants.cs
+      find: 'ArchiveCredit.Unlimited : 0;'
+      replace: 'ArchiveCredit.Unlimited : ArchiveCredit.Initial;'
+  test: TenantEdgeTests.The_edges_of_a_full_tenant_wait_and_lose_nothing_while_another_goes_on
+
+- name: The cores trust the edge of a full tenant (R19)
+  patches:
+    - file: src/Mis.Core/Host/FullTenants.cs
+      find: '_batchesOf[owner]++;'
+      replace: '_batchesOf[owner] = 0;'
+  test: TenantEdgeTests.The_edges_of_a_full_tenant_wait_and_lose_nothing_while_another_goes_on
+
+- name: One core pauses a tenant at a shared edge (R19)
+  patches:
+    - file: src/Mis.Edge/Modules/SpaceModule.cs
+      find: 'ElementAtOrDefault(_parts.Domain.Quorums.Faults)'
+      replace: 'FirstOrDefault()'
+  test: FullTenantTests.A_tenant_is_paused_while_f_plus_1_cores_have_no_room_for_it_and_no_other_is
+
+- name: An erasure reaches the held entries of another tenant
+  patches:
+    - file: src/Ledger/Copies/LedgerReader.cs
+      find: '.Tenant == erasure.Tenant'
+      replace: '.Tenant.Length > 0'
+  test: ErasureTests.An_erasure_that_names_a_tenant_spares_the_entries_of_others
+
+- name: An empty tenant evicts the events of others
+  patches:
+    - file: src/Mis.Core/Keeping/ArchiveShares.cs
+      find: 'Math.Min(ReserveOf(one), Math.Max(one.Bytes, _taken[one.Tenant]))'
+      replace: 'ReserveOf(one)'
+  test: TenantArchiveTests.New_tenants_take_room_from_a_full_core_only_as_they_store_events

@@ -87,6 +87,6 @@
 - name: A core reports evicted events as expired
   patches:
     - file: src/Archive/ArchiveLosses.cs
-      find: 'GetValueOrDefault(channel) >= end'
-      replace: 'GetValueOrDefault(channel) > end'
+      find: 'evicted >= last'
+      replace: 'evicted > last'
   test: ColdLossTests.What_a_size_limit_has_deleted_has_not_expired

@@ -69,8 +69,8 @@
 - name: A run misses late events
   patches:
     - file: src/Mis.Core/Schedules/ArchiveSearcher.cs
-      find: 'archive.Scan(arrived, '
-      replace: 'archive.Scan(arrived with { Since = run.Since }, '
+      find: 'archive.Scan(arrived with { '
+      replace: 'archive.Scan(arrived with { Since = run.Since, '
   test: ScheduledAlarmTests.A_run_covers_its_range_and_all_that_has_arrived_since_the_last_one
 
 - name: A rule waits for the wrong time after a reset

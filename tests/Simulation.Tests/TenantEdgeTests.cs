@@ -32,6 +32,10 @@ public sealed class TenantEdgeTests
         Run((world, _) => new CostlyEdge(world), ruled: null, smallest: TenantCast.Observed);
 
     [Fact]
+    public void The_edges_of_a_full_tenant_wait_and_lose_nothing_while_another_goes_on() =>
+        Run((world, prng) => new FullEdges(world, prng), ruled: null);
+
+    [Fact]
     public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() =>
         Run((world, _) => new OwnOrders(world), ruled: null);
 
@@ -183,6 +187,42 @@ public sealed class TenantEdgeTests
             Demand.That(flood is > Tolerated - 500 and < Tolerated + 500 && other > 9 * Rate,
                 "RateQuota", $"{flood} and {other} events");
             Assert.True(Count(core, "massif_tenant_deferred_batches_total{tenant=\"rival\"}") > 0);
+        }
+    }
+
+    private sealed class FullEdges(DomainWorld world, Prng prng) : Driver
+    {
+        private const int Batches = 400, Tolerated = 256;
+
+        private readonly FloodingEdge _flood = world.Nodes.OfType<FloodingEdge>().Single();
+
+        public override void Begin()
+        {
+            for (var i = 0; i < Batches; i++) _flood.Add(tenant: 0, prng);
+            world.ScheduleTurn(500 * VirtualTime.Millisecond, this);
+        }
+
+        public override void Next()
+        {
+            SetFull(world.HasHealed ? [] : [TenantCast.Observed, TenantCast.Rival]);
+            if (world.HasHealed) return;
+            _flood.Send();
+            world.ScheduleTurn(30 * VirtualTime.Millisecond, this);
+        }
+
+        public override void BeforeHealing()
+        {
+            var (full, free) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
+            // About half of the lines arrive before the tenant is full.
+            Demand.That(full < 2 * free / 3, "FullTenant", $"{full} and {free} events have arrived");
+            Assert.InRange((int)world.Cores[0].Host!.Deliveries.Applied(_flood.Stream), Tolerated / 2, Tolerated + 32);
+            Assert.Equal(0, Count(world.Cores[0], "massif_tenant_deferred_batches_total{tenant=\"acme\"}"));
+        }
+
+        private void SetFull(string[] names)
+        {
+            foreach (var host in world.Cores.Select(core => core.Host!))
+                Assert.True(host.SetFullTenants([.. names.Select(name => world.Domain.FindTenant(name)!.Number)]));
         }
     }
 

@@ -141,13 +141,13 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         await foreach (var (index, leaf) in reader.ReadLeavesAsync(0, cancel))
         {
             if (leaf.IsErasable && leaf.Tenant == name) indexes.Add(index);
-            indexes.ExceptWith(leaf.Erases);
+            indexes.ExceptWith(await reader.ReadTargetsAsync(leaf, cancel));
         }
 
         try
         {
             foreach (var some in indexes.Chunk(Erasure.IndexesMax))
-                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel);
+                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some) { Tenant = name }}", cancel);
         }
         catch (OperationException refusal) when (refusal.Kind == FailureKind.NotDone)
         {

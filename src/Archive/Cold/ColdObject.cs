@@ -51,6 +51,9 @@ public sealed partial record ColdObject(
     /// <summary>Gets the prefix that the names of all its copies share.</summary>
     internal string Stem => Name[..(Name.LastIndexOf('-') + 1)];
 
+    /// <summary>Gets the earliest time of an event, or of its last batch.</summary>
+    internal long Earliest => Events > 0 ? Math.Min(FirstTime, Ordered) : Ordered;
+
     internal string KeyId => Name[..ColdKey.IdDigits];
 
     /// <summary>Reads an untrusted line; null if it is malformed.</summary>

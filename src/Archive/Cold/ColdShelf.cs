@@ -25,7 +25,7 @@ public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFil
     private readonly CopyNumbers _copies = new(ColdOptions.UnpredictableBelow(long.MaxValue));
     private volatile bool _enforcesLocks;
 
-    /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
+    /// <summary>Gets what the sweeps have done.</summary>
     public SweepCounts Swept { get; } = new();
 
     private IColdStore Store => options.Store;
@@ -141,8 +141,11 @@ public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFil
 
     /// <summary>Deletes the unlocked files from before an agreed time, and returns their number.</summary>
     public Task<int> SweepAsync(DateTimeOffset needed, DateTimeOffset now, CancellationToken cancel) =>
-        new ColdWriter(_reader, _ => days) { Swept = Swept }
-            .SweepAsync([new Dictionary<string, DateTimeOffset> { [""] = needed }], now, cancel);
+        SweepAsync(end => end > needed, now, cancel);
+
+    /// <summary>The same, for a test that gets the end of the second after which a file is named.</summary>
+    public Task<int> SweepAsync(Func<DateTimeOffset, bool> isNeeded, DateTimeOffset now, CancellationToken cancel) =>
+        new ColdWriter(_reader, _ => days) { Swept = Swept }.SweepAsync((_, end) => isNeeded(end), now, cancel);
 
     private static bool IsLocked(StoredObject stored, DateTimeOffset until) =>
         stored.Version is not null && stored.LockedUntil >= until - LockMargin;

@@ -130,14 +130,11 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
 
     /// <summary>Deletes the unlocked objects of this domain that no core needs, also those in no catalog. Returns their number.</summary>
     /// <remarks>An object that the store does not delete is counted in <see cref="Swept"/>, and tried again next time.</remarks>
-    /// <param name="needs">For every core, the time from which it needs each channel. The empty name stands for the others.</param>
+    /// <param name="isNeeded">Gets the tag of an object's channel, and the end of the second of its last batch.</param>
     /// <param name="now">The time.</param>
     /// <param name="cancel">Ends it.</param>
-    public async Task<int> SweepAsync(
-        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> needs, DateTimeOffset now, CancellationToken cancel)
+    public async Task<int> SweepAsync(Func<string, DateTimeOffset, bool> isNeeded, DateTimeOffset now, CancellationToken cancel)
     {
-        var floors = needs.Select(core => (Tagged: core.ToLookup(one => ColdObject.TagOf(one.Key), one => one.Value),
-            Others: core.GetValueOrDefault(ChannelSplitter.Others))).ToList();
         var deleted = 0;
         var undeletable = new UndeletableObjects(0, null);
         foreach (var prefix in reader.Keys.Select(key => ColdObject.PrefixOf(key, reader.Options.Domain)))
@@ -145,7 +142,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
             await foreach (var (name, version) in Store.ListVersionsAsync(prefix, cancel))
             {
                 if (ColdObject.ParseName(name) is not var (tag, end)) continue;
-                if (floors.Exists(core => end > core.Tagged[tag].DefaultIfEmpty(core.Others).Min())) continue;
+                if (isNeeded(tag, end)) continue;
                 try
                 {
                     if (await Store.FindAsync(name, version, cancel) is not { } stored || stored.LockedUntil > now) continue;

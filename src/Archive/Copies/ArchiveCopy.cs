@@ -14,6 +14,10 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     public const long UnpackedBytesMax = 128 * 1024 * 1024;
 
     private const int HeadBytes = 2 * sizeof(ulong);
+    private const ulong ExpiredMark = ulong.MaxValue; // In place of SingleCoreUntil.
+
+    /// <summary>Gets whether it only says that the events have expired, while a legal hold keeps earlier ones.</summary>
+    public bool IsExpired { get; init; }
 
     /// <summary>Gets the position up to which the archive took events from a single core, without proof; 0 for none.</summary>
     public ulong SingleCoreUntil { get; init; }
@@ -28,6 +32,7 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
             {
                 SingleCoreUntil = BinaryPrimitives.ReadUInt64LittleEndian(bytes.Span[sizeof(ulong)..]),
             };
+            if (copy is { SingleCoreUntil: ExpiredMark, Batches: [] }) copy = copy with { SingleCoreUntil = 0, IsExpired = true };
             return copy.Fits(span) ? copy : null;
         }
         catch (Exception truncated) when (truncated is ArgumentException or IndexOutOfRangeException)
@@ -47,7 +52,10 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     public ArchiveCopy Select(ArchiveSpan span)
     {
         var batches = Batches.Where(batch => batch.Position >= span.First && batch.Position <= span.Last);
-        return new(Math.Max(First, span.First), span.Channels.IsAll ? [.. batches] : new CopyReader(span).Narrow(batches));
+        return new(Math.Max(First, span.First), span.Channels.IsAll ? [.. batches] : new CopyReader(span).Narrow(batches))
+        {
+            IsExpired = IsExpired,
+        };
     }
 
     /// <summary>Encodes it.</summary>
@@ -56,7 +64,7 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
         ArgumentNullException.ThrowIfNull(destination);
         var head = destination.GetSpan(HeadBytes);
         BinaryPrimitives.WriteUInt64LittleEndian(head, First);
-        BinaryPrimitives.WriteUInt64LittleEndian(head[sizeof(ulong)..], SingleCoreUntil);
+        BinaryPrimitives.WriteUInt64LittleEndian(head[sizeof(ulong)..], IsExpired ? ExpiredMark : SingleCoreUntil);
         destination.Advance(HeadBytes);
         foreach (var batch in Batches) batch.Write(destination);
     }

@@ -10,39 +10,55 @@ public sealed class HeldFiles
     /// <summary>Gets or sets the holds; null if the archive cannot have any.</summary>
     public IArchiveHolds? Source { get => _source; set => _source = value; }
 
+    /// <summary>
+    /// Gets or sets the size of the ledger's seals that only these holds keep. It counts like that of held files.
+    /// </summary>
+    public long SealBytes { get; set; }
+
     /// <summary>Gets or sets the function that returns whether the shared files may have events of a channel.</summary>
     internal Func<string, bool> IsShared { get; set; } = static _ => true;
 
-    internal IReadOnlyList<HoldStart> Current => Source?.Current ?? [];
+    internal IReadOnlyList<HeldPeriod> Current => Source?.Current ?? [];
 
-    /// <summary>Returns whether anything may be deleted. A core that was down or cut off may have missed a hold.</summary>
-    internal bool Confirm() => Source?.Confirm() ?? true;
+    /// <summary>Returns whether a deletion may rely on some holds. A core that was down or cut off may have missed one.</summary>
+    internal bool Confirm(IReadOnlyList<HeldPeriod> known) => (Source?.Confirm() ?? true) && Current.SequenceEqual(known);
 
     /// <summary>Returns the agreed time from which the files of a channel are held; null if they are not.</summary>
     /// <param name="files">A channel, the empty name for the shared files, or null for files with all channels.</param>
-    public DateTimeOffset? SinceOf(string? files) =>
-        Current.Where(hold => Concerns(hold, files)).Min(hold => (DateTimeOffset?)hold.KeptSince);
+    public DateTimeOffset? SinceOf(string? files) => Of(files, Current).Min(hold => (DateTimeOffset?)hold.KeptSince);
 
     /// <summary>Returns a cutoff, or the start of a hold on the files of a channel if that is earlier.</summary>
     public DateTimeOffset Limit(string? files, DateTimeOffset cutoff) => SinceOf(files) is { } since && since < cutoff ? since : cutoff;
 
-    /// <summary>Returns the test for whether a file is held.</summary>
-    /// <param name="packed">All packed files.</param>
-    internal Func<ArchiveFile, bool> Among(IReadOnlyList<ArchiveFile> packed)
+    /// <summary>Returns those of some holds that concern the files of a channel.</summary>
+    internal List<HeldPeriod> Of(string? files, IReadOnlyList<HeldPeriod> holds) =>
+        [.. holds.Where(hold => Concerns(hold, files))];
+
+    /// <summary>Returns the files that some holds keep, and the packed ones that come after the start of a hold.</summary>
+    internal (HashSet<ArchiveFile> Held, HashSet<ArchiveFile> Later) Among(
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, IReadOnlyList<HeldPeriod> holds)
     {
-        // As for expiry, a file with a wrong time is no newer than those after it.
-        var lastFree = packed.GroupBy(file => file.Channel).ToDictionary(files => files.Key, files =>
+        var held = fresh.Where(file => !file.Blocks.IsEmpty)
+            .Where(file => holds.Any(hold => hold.Keeps(file.Blocks[0].Head.Ordered, file.Ordered))).ToHashSet();
+        var later = new HashSet<ArchiveFile>();
+        if (holds.Count == 0) return (held, later);
+        foreach (var files in packed.GroupBy(file => file.Channel))
         {
-            var since = SinceOf(files.Key);
-            return files.Where(file => !IsFrom(file, since)).Select(file => file.Last).DefaultIfEmpty().Max();
-        });
-        var earliest = SinceOf(null);
-        return file => file is BlockFile { IsPacked: false } ? IsFrom(file, earliest) : file.Last > lastFree[file.Channel];
+            foreach (var hold in Of(files.Key, holds))
+            {
+                // As for expiry, a file with a wrong time is no newer than those after it.
+                var lastFree = files.Where(file => ColdObject.TimeOf(file.Ordered) < hold.KeptSince)
+                    .Max(file => (ulong?)file.Last);
+                var following = files.Where(file => !(file.Last <= lastFree)).ToList();
+                later.UnionWith(following);
+                held.UnionWith(following.Where(file => hold.EndsAfter(file.Earliest)));
+            }
+        }
+
+        return (held, later);
     }
 
-    private static bool IsFrom(ArchiveFile file, DateTimeOffset? since) => ColdObject.TimeOf(file.Ordered) >= since;
-
-    private bool Concerns(HoldStart hold, string? files) =>
+    private bool Concerns(HeldPeriod hold, string? files) =>
         hold.Channel is null || files is null || files == hold.Channel
         || (files == ChannelSplitter.Others && IsShared(hold.Channel));
 }

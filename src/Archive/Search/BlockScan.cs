@@ -324,6 +324,9 @@ internal sealed class BlockScan
 
     private bool IsAsked(ulong position, in EventView view)
     {
+        if (position <= _question.Expired?.Last
+            && _question.Expired.Covers(Encoding.UTF8.GetString(view.Channel), position, position))
+            return false;
         if (position >= _latest) return true;
         foreach (var (name, first) in _channels)
             if (view.Channel.SequenceEqual(name)) return position >= first;

@@ -43,6 +43,11 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets the first position for the events of some channels; <see cref="First"/> is that of all others.</summary>
     public IReadOnlyDictionary<string, ulong> Channels { get; init; } = ReadOnlyDictionary<string, ulong>.Empty;
 
+    /// <summary>
+    /// Gets the positions to leave out, so that archives with different holes agree; null to search what is there.
+    /// </summary>
+    public ExpiredRanges? Expired { get; init; }
+
     /// <summary>Gets the condition for events; null for all.</summary>
     public EventFilter? Where { get; init; }
 

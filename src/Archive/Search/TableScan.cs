@@ -39,6 +39,7 @@ internal sealed class TableScan
         _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until, _question.Clock))];
         if (places is not null) RemoveUnasked(places);
         if (Erased is not null) RemoveErased(places!, Erased);
+        if (Erased is not null && _question.Expired is { IsEmpty: false } expired) RemoveExpired(places!, expired);
         for (var shape = 0; shape < _rows.Length; shape++) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
         return Array.Exists(_rows, rows => !rows.IsEmpty);
     }
@@ -95,6 +96,19 @@ internal sealed class TableScan
             for (var i = first; i < end; i++)
                 if (erased.Contains(placed.Position, placed.NumberOf(i - first)))
                     _rows[Table.Order[i]].Remove((int)Table.Rows[i]);
+        }
+    }
+
+    private void RemoveExpired(List<(PlacedBatch Placed, int Number)> places, ExpiredRanges expired)
+    {
+        string[] channels = [.. Table.Shapes.Select(shape => Encoding.UTF8.GetString(shape.Channel))];
+        foreach (var (placed, number) in places)
+        {
+            for (var (i, end) = number < 0 ? (0, 0) : Table.EventsOf(number); i < end; i++)
+            {
+                var shape = Table.Order[i];
+                if (expired.Covers(channels[shape], placed.Position, placed.Position)) _rows[shape].Remove((int)Table.Rows[i]);
+            }
         }
     }
 

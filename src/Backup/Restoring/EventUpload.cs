@@ -94,7 +94,9 @@ internal sealed class EventUpload(DomainSession session, OpenBackup backup, Core
     {
         var total = parts.Sum(part => part.Count ?? 0);
         var from = new SearchableFrom(ranges, new(session.Domain.Quorums.Faults));
-        var searchable = parts.Where(part => (ulong)part.First >= from.Of(part.Only)).Sum(part => part.Count ?? 0);
+        var searchable = parts.Where(part => (ulong)part.First >= from.Of(part.Only))
+            .Where(part => !from.Expired.Overlaps(part.Only ?? "", (ulong)part.First, (ulong)part.Last))
+            .Sum(part => part.Count ?? 0);
         session.Show(TenantParts.Prefix(tenant, searchable == total
             ? $"Restored {BackupSummary.Count(total, "event", "events")}."
             : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export")));

@@ -1,6 +1,7 @@
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 
 namespace Massif.Backup;
 
@@ -11,6 +12,10 @@ internal sealed record SearchableFrom(IReadOnlyList<ArchiveResponse> Ranges, Vot
 {
     public static async Task<SearchableFrom> ReadAsync(VotingClient client, DomainDescription domain, CancellationToken cancel) =>
         new(await new ArchiveClient(client).GetRangesAsync(cancel), new(domain.Quorums.Faults));
+
+    /// <summary>Gets what has expired on f + 1 cores after the end of a legal hold.</summary>
+    public ExpiredRanges Expired { get; } = ExpiredRanges.ClaimedBy(
+        Votes.Faults + 1, [.. Ranges.Select(range => ExpiredRanges.Parse(range.Expired ?? "")).OfType<ExpiredRanges>()]);
 
     /// <summary>Returns the position for a channel. Null and the empty name stand for those that share files.</summary>
     public ulong Of(string? channel) =>

@@ -21,7 +21,7 @@ internal sealed class EventEraser(BackupRun run, ErasedSet erased, Func<ArchiveS
         var kept = new List<Part>();
         foreach (var old in run.PartsOf(Part.Events).Where(part => part.Redacted != CountIn(erased, part)).ToList())
         {
-            if (!run.Parts.Contains(old)) continue;
+            if (!run.Parts.Contains(old) || old.Count is null) continue; // An expired range has no count, and no events.
             RemoveReplacementsOf(old); // An interrupted run may have left some.
             if (TryRewrite(old) || copy(old.ToSpan()))
             {

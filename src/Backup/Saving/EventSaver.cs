@@ -5,6 +5,7 @@ using Massif.Archive.Copies;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Healing;
 
@@ -60,18 +61,40 @@ internal sealed class EventSaver(
                 return;
             }
 
-            foreach (var span in spans) await Task.Run(() => Copy(span), cancel);
+            foreach (var span in spans) await Task.Run(() => CopyOrSkip(span, skipsExpired: true), cancel);
         }
 
         run.StartsAtGap = false;
         if (run.Tenant.IsDefault) warn("WARNING: the cores have no archive, so the backup has no events.");
 
-        bool Copy(ArchiveSpan span)
+        bool Copy(ArchiveSpan span) => CopyOrSkip(span, skipsExpired: false);
+
+        bool CopyOrSkip(ArchiveSpan span, bool skipsExpired)
         {
             if (needsHistory) fetcher.ReadHistory(cancel);
             needsHistory = false;
-            return Save(fetcher, span, cancel);
+            while (Save(fetcher, span, cancel) is var first && first > span.First)
+            {
+                if (!skipsExpired || fetcher.ExpiredFrom is not { } expired) return false;
+                SaveExpired(span with { First = expired, Last = first - 1 });
+                span = span with { Last = expired - 1 };
+            }
+
+            return true;
         }
+    }
+
+    // After a restore, it tells the cores that held events precede these positions. It has no count, so it is never joined.
+    private void SaveExpired(ArchiveSpan span)
+    {
+        var content = new ArrayBufferWriter<byte>();
+        new ArchiveCopy(span.First, []) { IsExpired = true }.Write(content);
+        var part = new Part(Part.Events, (long)span.First, (long)span.Last)
+        {
+            Only = span.Channels.Only,
+            Except = span.Channels.Except is [] ? null : span.Channels.Except,
+        };
+        run.Add(part, content.WrittenSpan);
     }
 
     // Otherwise each run would add a line to the manifest for each idle tenant.
@@ -146,8 +169,10 @@ internal sealed class EventSaver(
             .Union(run.PartsOf(Part.Cold).SelectMany(part => part.Only is { } only ? [only] : part.Except ?? []))
             .ToDictionary(name => name, name => Offered(ranges, name));
         // Where an earlier run has saved a channel alone, the shared parts leave it out.
+        // So they do up to the last hole, because each channel has its own.
+        var afterHoles = 1 + Math.Min(last, (long)ranges.Max(range => ExpiredRanges.Parse(range.Expired ?? "")?.Last ?? 0));
         var shared = starts.ToDictionary(one => one.Key, one => run.Parts.Where(part => part.Only == one.Key)
-            .Select(part => part.Last + 1).Append(one.Value).Max());
+            .Select(part => part.Last + 1).Append(one.Value).Append(afterHoles).Max());
         foreach (var (low, high) in Coverage.Holes(Coverage.EventsOf(run.Parts, null), first, last).AsEnumerable().Reverse())
         {
             for (var end = high; end >= low;)
@@ -173,7 +198,8 @@ internal sealed class EventSaver(
     private long Offered(IReadOnlyList<ArchiveResponse> ranges, string? channel) => Math.Max(1, long.CreateSaturating(
         new Votes(Faults).Lowest(ranges.Select(range => range.Channels?.GetValueOrDefault(channel ?? "", range.First) ?? range.First))));
 
-    private bool Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
+    /// <summary>Copies the end of a span, and returns the first position that it has got.</summary>
+    private ulong Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
     {
         var (batches, first, last) = (new List<PlacedBatch>(), span.Last + 1, span.Last);
         var (bytes, unpacked, singleCore) = (0L, 0L, 0UL);
@@ -187,7 +213,7 @@ internal sealed class EventSaver(
         }
 
         Close();
-        return first <= span.First;
+        return first;
 
         void Close()
         {

@@ -78,7 +78,8 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
             foreach (var leaf in bundle.Skip((int)(index % Tile.FullWidth)).TakeWhile(_ => index <= last))
             {
                 content.Write(leaf);
-                if (Leaf.IsOf(leaf, LeafKind.Erase)) run.Erased.UnionWith(Leaf.Parse(leaf).Erases);
+                if (Leaf.IsOf(leaf, LeafKind.Erase))
+                    run.Erased.UnionWith(await ledger.ReadTargetsAsync(Leaf.Parse(leaf), cancel));
                 index++;
             }
 

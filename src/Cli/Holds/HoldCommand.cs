@@ -31,8 +31,8 @@ internal static class HoldCommand
             $"Default: never, or {NewHold.SoleAdministratorPeriod} if the domain has only one.");
         var command = new Command(
             "add",
-            "Stop the deletion of the events of a period. The archives then keep everything from its start on, also beyond their " +
-            "size limits, until the hold is lifted. Events that are already deleted do not come back.")
+            "Stop the deletion of the events of a period, until the hold is lifted. If they fill a tenant's archive, its " +
+            "intake waits. Events that are already deleted do not come back.")
         {
             name, since, until, channel, reason, period, json, new TenantOption(),
         };

@@ -34,13 +34,17 @@ internal static class LedgerEraseCommand
         });
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
-            var indexes = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
+            var byTenant = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
+            var indexes = byTenant.SelectMany(own => own).Order().ToList();
             ledger.Session.Say($"This permanently deletes the content of these entries: {new Erasure(indexes).List}.");
             ledger.Session.Confirm(parse.GetValue(yes));
             var code = ExitCodes.Ok;
-            foreach (var some in indexes.Chunk(Erasure.IndexesMax))
+            var erasures = from own in byTenant
+                           from some in own.Chunk(Erasure.IndexesMax)
+                           select new Erasure(some) { Tenant = own.Key };
+            foreach (var erasure in erasures)
             {
-                code = await Report.StepAsync(parse, () => ledger.Session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel));
+                code = await Report.StepAsync(parse, () => ledger.Session.DecideAsync(Leaf.LedgerDecision, $"{erasure}", cancel));
                 if (code is not (ExitCodes.Ok or ExitCodes.Proposed)) return code;
             }
 
@@ -56,7 +60,9 @@ internal static class LedgerEraseCommand
         }).WithExamples("massif ledger erase 3fa85f64", "massif ledger erase --entry 1207 --yes");
     }
 
-    private static async Task<IReadOnlyList<long>> FindAsync(LedgerSession ledger, string[] ids, long[] entries, CancellationToken cancel)
+    /// <summary>Returns the indexes of the entries by their tenant.</summary>
+    private static async Task<ILookup<string, long>> FindAsync(
+        LedgerSession ledger, string[] ids, long[] entries, CancellationToken cancel)
     {
         var reader = await ledger.Ledger.OpenAsync(await ledger.Ledger.GetCheckpointAsync(cancel), cancel);
         var indexes = new SortedSet<long>(entries);
@@ -78,6 +84,8 @@ internal static class LedgerEraseCommand
                 throw Failure.NotDone($"The ledger has no content of {full}. Only alarms and the events of ledger channels have entries.");
         }
 
-        return [.. indexes];
+        var tenants = new Dictionary<long, string>();
+        foreach (var index in indexes) tenants[index] = (await reader.ReadLeafAsync(index, cancel)).Tenant;
+        return indexes.ToLookup(index => tenants[index]);
     }
 }

@@ -28,6 +28,9 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     /// <summary>Gets whether it is a written-off period that ends at the time, instead of the start of the history.</summary>
     public bool IsWrittenOff { get; init; }
 
+    /// <summary>Gets whether some earlier events were searched, because legal holds keep them.</summary>
+    public bool IsExceptHeld { get; init; }
+
     /// <summary>Gets that period; null if the cores do not agree on it.</summary>
     public HistoryLoss? Loss { get; init; }
 
@@ -47,6 +50,7 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
         }
 
         var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
+        if (IsExceptHeld) return $"{events} are no longer retained, except for the periods of legal holds.";
         if (IsLost) return $"{events} were not searched: the archives of the cores have a gap there; see massif status.";
         if (Have + Silent == 0 && IsEvicted) return $"{events} were deleted early: the archives reached their size limit (limit_gib).";
         if (Have + Silent == 0) return $"{events} are no longer retained.";

@@ -45,6 +45,9 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the first position for channels whose events are kept for another time than the others.</summary>
     public ImmutableSortedDictionary<string, ulong> Channels { get; init; } = ImmutableSortedDictionary<string, ulong>.Empty;
 
+    /// <summary>Gets the positions that have expired after the end of a legal hold; null if no core reports any.</summary>
+    internal ExpiredRanges? Expired { get; init; }
+
     /// <summary>Gets the position up to which a core claims that only one core vouches for the events. Equality ignores it.</summary>
     internal ulong SingleCoreUntil { get; init; }
 
@@ -83,7 +86,8 @@ public sealed record SearchScope(ulong First, ulong Last)
 
     /// <inheritdoc />
     public bool Equals(SearchScope? other) =>
-        other is not null && (First, Last) == (other.First, other.Last) && Channels.SequenceEqual(other.Channels);
+        other is not null && (First, Last) == (other.First, other.Last) && Channels.SequenceEqual(other.Channels)
+        && Equals(Expired, other.Expired);
 
     /// <inheritdoc />
     public override int GetHashCode() => HashCode.Combine(First, Last, Channels.Count);
@@ -215,6 +219,7 @@ public sealed record SearchRequest
         return new((long)scope.First, (long)scope.Last)
         {
             Channels = scope.Channels.IsEmpty ? null : string.Join(',', channels),
+            Expired = scope.Expired?.ToString(),
             Where = Where,
             Since = Since is { } since ? TimeOf(since) : null,
             Until = Until is { } until ? TimeOf(until) : null,

@@ -4,6 +4,7 @@ using Massif.Cep.Intel;
 using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 
 namespace Massif.Client;
 
@@ -76,6 +77,7 @@ public static class SearchClient
             return kept;
         }
 
+        kept.AddRange(await client.FindEndsOfHolesAsync(scope, cancel));
         if (scope.First > 1)
         {
             var names = string.Join(", ", scope.Channels.Keys.Select(name => $"\"{name}\""));
@@ -105,6 +107,28 @@ public static class SearchClient
         // Once expiry has passed the last evicted position, the earlier events would be gone anyway.
         bool IsEvicted(string channel) => client.Options.OneCorrect <= answer.Ranges.Count(range =>
             range.Evicted?.GetValueOrDefault(channel) is > 0 and var last && last + 1 >= range.FirstOf(channel));
+    }
+
+    /// <summary>Returns the time of the first event after the newest hole, for each channel that has one.</summary>
+    private static async Task<List<KeptSince>> FindEndsOfHolesAsync(
+        this VotingClient client, SearchScope scope, CancellationToken cancel)
+    {
+        var kept = new List<KeptSince>();
+        if (scope.Expired is not { } expired) return kept;
+        foreach (var name in expired.Channels.Where(name => expired.Of(name).Count > 0))
+        {
+            var next = expired.Of(name)[^1].Last + 1;
+            var rest = new SearchRequest { From = $"{new FeedPlace(next, 0)}" }.Rest(scope);
+            var time = next > scope.Last ? null : await client.OldestAsync(rest, null, cancel);
+            kept.Add(new(name.Length == 0 ? null : name, time, 0, 0, client.Options.OneCorrect)
+            {
+                What = name.Length > 0 ? $"Events in channel {name}"
+                    : expired.Channels.Count > 1 ? "Events in other channels" : "Events",
+                IsExceptHeld = true,
+            });
+        }
+
+        return kept;
     }
 
     /// <inheritdoc cref="SearchLagCheck.RunAsync"/>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 
 namespace Massif.Client;
 
@@ -74,7 +75,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     /// <summary>
     /// Returns at most two scopes to try one after the other, so that liars cannot make a search take much longer. The first is what the
     /// f + 1 replicas with the most claim to have. One of them may lie. So the second is one that 2f + 1 claim to have, and f + 1 of these
-    /// are correct.
+    /// are correct. If their holes differ, the first is also tried with wider ones.
     /// </summary>
     /// <remarks>
     /// A liar that claims to have little must not hide what others have. So in the order of the replicas those come last that lack new
@@ -100,10 +101,15 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             .Where(having => having.Count == many)
             .Select(having => CommonTo(having, channels))
             .MaxBy(scope => scope.Last - scope.First);
-        return new[] { CommonTo(best[..options.OneCorrect], channels), safe }
+        var widest = CommonTo(best[..options.OneCorrect], channels);
+        var holes = HoleVote.Of(some.ConvertAll(range => range.Expired), options.Faults);
+        return new[] { Without(widest, holes.Confirmed), Without(widest, holes.Safe), Without(safe, holes.Safe) }
             .OfType<SearchScope>()
             .Where(scope => scope.First <= scope.Last)
             .Distinct();
+
+        static SearchScope? Without(SearchScope? scope, ExpiredRanges? expired) =>
+            scope is null ? null : scope with { Expired = expired };
 
         ulong LatestFirst(Func<SearchScope, ulong> of) => options.Votes.Highest(some.Select(of));
     }
@@ -233,6 +239,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         return new(range.First, range.Last)
         {
             Channels = channels,
+            Expired = range.Expired is { Length: <= SearchApi.MaxExpiredLength } text ? ExpiredRanges.Parse(text) : null,
             SingleCoreUntil = range.SingleCoreUntil ?? 0,
             Evicted = range.Evicted,
             HasWriteOffs = range.HasWriteOffs ?? false,

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Contracts;
+using Massif.Events;
 using static System.FormattableString;
 
 namespace Massif.Client;
@@ -208,6 +209,8 @@ internal sealed class SlicedSearch(
                 .Select(name => KeyValuePair.Create(name, Narrow(_scope.FirstOf(name), current.FirstOf(name))))
                 .Where(own => own.Value != first);
             var narrowed = _scope with { First = first, Channels = channels.ToImmutableSortedDictionary() };
+            if (current.Expired is { } holes)
+                narrowed = narrowed with { Expired = ExpiredRanges.ClaimedBy(1, [holes, _scope.Expired ?? ExpiredRanges.None]) };
             if (narrowed == _scope) continue;
             _scope = narrowed;
             return true;

@@ -54,14 +54,23 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
                 "raise limit_gib in core.archive of node.yaml, and restart the core");
         }
 
+        if (retention.FullTenants is [_, ..] full)
+        {
+            yield return (
+                "legal holds leave no room in the archives of these tenants, so their edges spool and their senders wait: "
+                    + string.Join(", ", full),
+                "lift a hold (massif hold ls --tenant NAME), or have the provider raise limit_gib in node.yaml, or the "
+                    + "quota with: massif tenant set NAME --archive-gib N");
+        }
+
         // With a cold tier, the size limit drops the local copies of held events.
-        var held = (report.Archive?.Cold is null ? retention.Archive?.HeldBytes ?? 0.0 : 0) + (retention.HeldBytesOfTenants ?? 0);
+        var held = report.Archive?.Cold is null ? retention.Archive?.HeldBytes ?? 0.0 : 0;
         if (held > 0)
         {
             yield return (
                 Invariant($"legal holds keep {Math.Ceiling(held / Gibibyte * 10) / 10:0.0} GiB that would be deleted. ")
                     + "Archives grow beyond their size limits until the holds are lifted, and a core with a full disk stops",
-                "provide disk space, or see: massif hold ls --tenant all");
+                "provide disk space, or see: massif hold ls");
         }
 
         var tooSmall = retention.Archive?.Forecasts.Where(forecast => forecast.ExpectedSpanSeconds is not null) ?? [];

@@ -109,7 +109,17 @@ public sealed record ColdListRequest([Range(0, int.MaxValue)] long Last, [MaxLen
 /// <summary>A page of a core's cold catalog.</summary>
 /// <param name="Objects">Up to 256 entries, newest first (docs/internals/cold-tier.md).</param>
 /// <param name="Needs">The agreed time from which the core needs the objects of each channel. The empty name stands for the others.</param>
-public sealed record ColdListResponse(IReadOnlyList<string> Objects, IReadOnlyDictionary<string, DateTimeOffset> Needs);
+public sealed record ColdListResponse(IReadOnlyList<string> Objects, IReadOnlyDictionary<string, DateTimeOffset> Needs)
+{
+    /// <summary>Gets the later periods that it does not need, after the ends of legal holds. Only if <c>last</c> is 0.</summary>
+    public IReadOnlyList<ObjectPeriod>? Unneeded { get; init; }
+}
+
+/// <summary>A period of agreed time in the cold store.</summary>
+/// <param name="Channel">A channel with its own files; otherwise empty.</param>
+/// <param name="Since">Its start.</param>
+/// <param name="Until">Its end.</param>
+public sealed record ObjectPeriod(string Channel, DateTimeOffset Since, DateTimeOffset Until);
 
 /// <summary>Starts or follows a comparison with the store.</summary>
 /// <param name="Run">A random ID.</param>
@@ -129,7 +139,11 @@ public sealed record ColdSealsRequest([Range(0, int.MaxValue)] long First);
 /// <summary>The cold seals of a core.</summary>
 /// <param name="Objects">An entry for each of the bundles whose seals are cold (docs/internals/cold-tier.md).</param>
 /// <param name="Needs">The agreed time from which the core needs seals.</param>
-public sealed record ColdSealsResponse(IReadOnlyList<string> Objects, DateTimeOffset Needs);
+public sealed record ColdSealsResponse(IReadOnlyList<string> Objects, DateTimeOffset Needs)
+{
+    /// <summary>Gets the earlier periods that it needs for legal holds. Only if <c>first</c> is 0.</summary>
+    public IReadOnlyList<ObjectPeriod>? Held { get; init; }
+}
 
 /// <summary>Prepares, starts or follows an offload.</summary>
 /// <param name="Position">The last position to move.</param>

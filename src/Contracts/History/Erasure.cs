@@ -11,6 +11,9 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
     /// <summary>The most entries in one decision.</summary>
     public const int IndexesMax = 1_000;
 
+    /// <summary>Gets the tenant of the entries. While there are legal holds, those of other tenants are not erased.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets the indexes, separated by commas.</summary>
     public string List => string.Join(", ", Indexes.Select(index => index.ToString(CultureInfo.InvariantCulture)));
 
@@ -28,7 +31,10 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
         });
 
     /// <summary>Reads the text of the decision. Returns null if it has errors.</summary>
-    public static Erasure? Parse(string text, ConfigErrors errors)
+    public static Erasure? Parse(string text, ConfigErrors errors) => Parse(text, errors, hasTenants: true);
+
+    /// <summary>The same, for a domain that may lack tenants. The text then cannot name one.</summary>
+    public static Erasure? Parse(string text, ConfigErrors errors, bool hasTenants)
     {
         ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Parse("ledger", text, errors) is not { } map) return null;
@@ -41,10 +47,12 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
                 map.Error(item, "is not the index of an entry", "a whole number");
         }
 
+        var tenant = hasTenants ? map.Text("tenant", DomainTenant.DefaultName) : DomainTenant.DefaultName;
         map.End();
-        return errors.None ? new(indexes) : null;
+        return errors.None ? new(indexes) { Tenant = tenant } : null;
     }
 
     /// <summary>Returns the text of the decision.</summary>
-    public override string ToString() => $"erase: [{List}]\n";
+    public override string ToString() =>
+        $"erase: [{List}]\n" + (Tenant == DomainTenant.DefaultName ? "" : $"tenant: \"{Tenant}\"\n");
 }

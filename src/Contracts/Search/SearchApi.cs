@@ -22,6 +22,9 @@ public static class SearchApi
     /// <summary>The maximum length of <c>pass</c>.</summary>
     public const int MaxPassLength = 8_192;
 
+    /// <summary>The maximum length of <c>expired</c>, which is enough for about 1,000 ranges.</summary>
+    public const int MaxExpiredLength = 24 * 1024;
+
     /// <summary>The error for a stage that reads what its reader may not.</summary>
     public const string LookupIsRestricted = "a reader who is limited to channels cannot read assets or indicator lists in a stage";
 
@@ -136,6 +139,10 @@ public static class SearchApi
 /// With <c>erasure</c>, each event has only its ID, its arrival, its channel and <c>massif.position</c>, and the audit record
 /// omits <c>where</c>. Requires the role admin, and <c>result=events</c> without <c>sort_by</c>.
 /// </param>
+/// <param name="Expired">
+/// Positions to leave out, in the format of <c>expired</c> in <c>/v1/archive</c>. A core with further holes returns 409. Default:
+/// each core searches what it has.
+/// </param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
     [Range(1, int.MaxValue)] long Last,
@@ -164,7 +171,8 @@ public sealed record SearchParameters(
     [AllowedValues("arrival", "event")] string? Clock = null,
     [MaxLength(8_192)] string? Zone = null,
     [MaxLength(4_096)] string? Tables = null,
-    [AllowedValues(ErasureApi.Purpose)] string? Purpose = null);
+    [AllowedValues(ErasureApi.Purpose)] string? Purpose = null,
+    [MaxLength(SearchApi.MaxExpiredLength)] string? Expired = null);
 
 /// <summary>Asks for hints on where to cut a search.</summary>
 /// <param name="Shares">The number of shares in <c>cuts</c>. Ignored below feature level 3.</param>
@@ -198,6 +206,12 @@ public sealed record ArchiveResponse(
 {
     /// <summary>Gets whether parts of the history have been written off, so that the range may have holes. Absent if not.</summary>
     public bool? HasWriteOffs { get; init; }
+
+    /// <summary>
+    /// Gets the positions that have expired after the end of a legal hold, by channel, such as <c>:10-19_40-49,audit:</c>. The
+    /// empty name stands for the channels that are not listed. Absent if there are none.
+    /// </summary>
+    public string? Expired { get; init; }
 }
 
 /// <summary>Selects the batches to copy.</summary>

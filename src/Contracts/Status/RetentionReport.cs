@@ -23,8 +23,8 @@ public sealed record RetentionReport
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }
 
-    /// <summary>Gets the size of the files of other tenants that only legal holds keep. Absent if there are none.</summary>
-    public long? HeldBytesOfTenants { get; init; }
+    /// <summary>Gets up to 64 tenants whose intake waits, because legal holds leave no room. Absent if there are none.</summary>
+    public IReadOnlyList<string>? FullTenants { get; init; }
 
     /// <summary>Gets the effective retention and store, with only the current key. Absent without an archive, and before 0.4.0.</summary>
     public DomainArchive? Keeps { get; init; }
@@ -85,7 +85,9 @@ public sealed record ArchiveRetention
     /// <summary>Gets the agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset>? HeldSince { get; init; }
 
-    /// <summary>Gets the size of the files that only legal holds keep from expiry or eviction. Absent if there are none.</summary>
+    /// <summary>
+    /// Gets the size of the files that only legal holds keep from expiry or eviction. Absent if none, and in a tenant.
+    /// </summary>
     public long? HeldBytes { get; init; }
 
     /// <summary>Gets a forecast for its size limit, and for that of each channel that has one.</summary>

@@ -39,7 +39,7 @@ public sealed class RecordReader
         string? origin = null;
         await foreach (var (index, leaf) in ledger.ReadLeavesAsync(0, cancel))
         {
-            erased.UnionWith(leaf.Erases.Where(target => target < size));
+            erased.UnionWith((await ledger.ReadTargetsAsync(leaf, cancel)).Where(target => target < size));
             if (index < size)
             {
                 time = leaf.Time;

@@ -53,8 +53,27 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
     }
 
     /// <summary>Returns the indexes that the erasures from a leaf on name. See also <see cref="Leaf.IsErasable"/>.</summary>
-    public async Task<IReadOnlySet<long>> ReadErasedAsync(long first, CancellationToken cancel) =>
-        await ReadLeavesAsync(first, cancel).SelectMany(one => one.Leaf.Erases).ToHashSetAsync(cancellationToken: cancel);
+    public async Task<IReadOnlySet<long>> ReadErasedAsync(long first, CancellationToken cancel)
+    {
+        var erased = new HashSet<long>();
+        await foreach (var (_, leaf) in ReadLeavesAsync(first, cancel)) erased.UnionWith(await ReadTargetsAsync(leaf, cancel));
+        return erased;
+    }
+
+    /// <summary>Returns the indexes that a leaf erases. If it names a tenant, the entries of others are left out.</summary>
+    public async ValueTask<IEnumerable<long>> ReadTargetsAsync(Leaf erasure, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(erasure);
+        if (erasure is not { Kind: LeafKind.Erase, NamesTenant: true }) return erasure.Erases;
+        var targets = new List<long>();
+        foreach (var alike in erasure.Erases.GroupBy(index => index / Tile.FullWidth))
+        {
+            var leaves = await tree.ReadBundleAsync(alike.Key, cancel);
+            targets.AddRange(alike.Where(index => Leaf.Parse(leaves[(int)(index % Tile.FullWidth)]).Tenant == erasure.Tenant));
+        }
+
+        return targets;
+    }
 
     /// <summary>Finds the first leaf that has reached a position, by bisection; the size of the tree if none has.</summary>
     public Task<long> FindFirstAsync(Func<Leaf, bool> hasReached, CancellationToken cancel) => FindFirstAsync(0, hasReached, cancel);

@@ -42,6 +42,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
     public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
 
+    /// <summary>Gets the function that says whether only a legal hold keeps a seal, so that later ones may expire.</summary>
+    public Func<Leaf, bool> IsOnlyHeld { get; init; } = static _ => false;
+
     /// <summary>Gets the function that says whether the missing body of a seal that is kept is worth a request.</summary>
     public Func<Leaf, bool> FetchesSeal { get; init; } = static _ => true;
 
@@ -154,7 +157,8 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     internal async Task<bool> TryExpireAsync(TileTree tree, long bundle, CancellationToken cancel)
     {
         var leaves = await ReadLeavesAsync(tree.With(FetchAsync), bundle, cancel);
-        if (leaves.Values.Any(leaf => leaf.Kind == LeafKind.Seal && Keeps(leaf))) return false;
+        if (leaves.Values.Where(leaf => leaf.Kind == LeafKind.Seal && Keeps(leaf)).ToList() is [_, ..] kept)
+            return kept.All(IsOnlyHeld);
         lock (files.Gate)
         {
             cancel.ThrowIfCancellationRequested();
@@ -190,7 +194,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             await CheckFileAsync(name, own => own.SequenceEqual(hashes), () => Task.FromResult<byte[]?>(hashes), cancel);
         }
 
-        var erases = leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)).SelectMany(leaf => Leaf.Parse(leaf).Erases);
+        var erases = new List<long>();
+        foreach (var leaf in leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)))
+            erases.AddRange(await new LedgerReader(tree, new([])).ReadTargetsAsync(Leaf.Parse(leaf), cancel));
         await EraseAsync(tree, erases, cancel);
         _unread.Remove(bundle);
         for (var slot = bundle == 0 ? 1 : 0; slot < leaves.Count; slot++)

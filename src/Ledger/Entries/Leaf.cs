@@ -86,8 +86,19 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
             && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision
                 or DecisionKind.Holds or DecisionKind.Erasure, ..]);
 
-    /// <summary>Gets the indexes that it erases.</summary>
-    public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];
+    /// <summary>Gets the indexes that it names for erasure.</summary>
+    public IEnumerable<long> Erases =>
+        Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count - (NamesTenant ? 1 : 0)).Select(NumberAt) : [];
+
+    /// <summary>Gets whether its last field is a tenant. An erasure then applies only to the entries of that one.</summary>
+    internal bool NamesTenant => Fields is [.., [TenantMark, ..]];
+
+    /// <summary>Returns the fields of an erasure. Without a tenant, it applies to the entries of all.</summary>
+    public static string[] FieldsOfErasure(IEnumerable<long> indexes, string? tenant)
+    {
+        string[] fields = [.. indexes.Select(index => index.ToString(CultureInfo.InvariantCulture))];
+        return tenant is null ? fields : [.. fields, $"{TenantMark}{tenant}"];
+    }
 
     /// <summary>Returns the fields of a leaf that belongs to a tenant.</summary>
     public static string[] FieldsOf(string tenant, params string[] fields) =>

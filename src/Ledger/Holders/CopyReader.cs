@@ -43,7 +43,7 @@ public static class CopyReader
         var (erased, unread, found, full) = (new HashSet<long>(), 0L, (LedgerEntry?)null, (string?)null);
         await foreach (var entry in reader.ReadBackwardAsync(leaf => leaf.Kind == kind || leaf.Kind == LeafKind.Erase, cancel))
         {
-            erased.UnionWith(entry.Leaf.Erases);
+            erased.UnionWith(await reader.ReadTargetsAsync(entry.Leaf, cancel));
             if (entry.Leaf.Kind != kind || erased.Contains(entry.Index)) continue;
             if (entry.Body is null && found is null) unread++;
             if (entry.Body is not { } one || Subject.Of(one.Data.Span) is not { } subject) continue;

@@ -30,6 +30,11 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
         own.Keys.Union(other.Keys).Any(channel =>
             own.GetValueOrDefault(channel, own[""]) - other.GetValueOrDefault(channel, other.GetValueOrDefault("")) > TimeSpan.FromDays(1));
 
+    /// <summary>Returns <see cref="ColdListResponse.Unneeded"/>.</summary>
+    public static IReadOnlyList<ObjectPeriod>? ListUnneeded(ColdTier tier, DateTimeOffset now) =>
+        tier.ListUnneeded(now).Select(one => new ObjectPeriod(one.Channel, one.Since, one.Until))
+            .ToList() is [_, ..] all ? all : null;
+
     /// <summary>Returns the next confirmed objects up to a position, newest first, and the position to continue at, or else 0.</summary>
     /// <exception cref="IOException">More than f cores do not respond.</exception>
     public Task<(List<ColdObject> Objects, ulong Next)> ListAsync(string channel, ulong last, CancellationToken cancel) =>
@@ -78,6 +83,12 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
             : domain.Replicas.Zip(replies, (core, reply) => (core.Id, reply.Page)).Where(one => one.Page is not null)
                 .ToDictionary(one => one.Id, one => one.Page!.Needs);
     }
+
+    /// <summary>Returns the periods that each core with a cold tier does not need. One that does not respond has none.</summary>
+    public async Task<IEnumerable<IEnumerable<ColdInterval>>> GetUnneededAsync(CancellationToken cancel) =>
+        from reply in await RequestAsync(new(0), cancel)
+        where reply is not (null, null)
+        select (reply.Page?.Unneeded ?? []).Select(one => new ColdInterval(one.Channel, one.Since, one.Until));
 
     /// <summary>Returns the cores that list an object, and those that do not respond.</summary>
     public IReadOnlyList<string> FindUsers(ColdObject entry, CancellationToken cancel)

@@ -20,7 +20,10 @@ internal sealed class ColdRoutes(ApiRouter api, Func<DomainTenant, EventArchive?
         Map(ColdApi.Objects, (call, archive) =>
         {
             var page = archive.Cold!.ListWithDamage(call.Request.Channel ?? "", (ulong)call.Request.Last).Take(ColdApi.PageSize);
-            var response = new ColdListResponse([.. page.Select(entry => entry.ToLine())], archive.Cold.Needs(Now));
+            var response = new ColdListResponse([.. page.Select(entry => entry.ToLine())], archive.Cold.Needs(Now))
+            {
+                Unneeded = call.Request.Last == 0 ? ColdPeers.ListUnneeded(archive.Cold, Now) : null,
+            };
             return api.SendJsonAsync(call.Context, response, call.Cancel);
         });
         Map(ColdApi.Offload, async (call, archive) =>

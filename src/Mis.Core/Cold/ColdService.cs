@@ -251,7 +251,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         {
             var (needs, now) = (await peers!.GetNeedsAsync(cancel), Time.GetUtcNow());
             foreach (var (core, _) in needs.Where(one => ColdPeers.HoldsBack(one.Value, tier.Needs(now)))) LogHeldBack(logger, core);
-            await tier.SweepAsync(needs.Values, now, cancel);
+            var unneeded = tier.ListUnneeded(now).Any() ? await peers.GetUnneededAsync(cancel) : [[]];
+            await tier.SweepAsync(needs.Values, unneeded, now, cancel);
             if ((tier.Swept.Undeletable.Example ?? SweptSeals.Undeletable.Example) is { } example)
                 LogUndeletable(logger, CountUndeletable(tier), example);
             return SweepInterval;

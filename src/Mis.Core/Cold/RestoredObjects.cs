@@ -16,6 +16,7 @@ internal static class RestoredObjects
         var entries = sent.Where(entry => entry.Ordered / 1_000_000 >= needs.GetValueOrDefault(entry.Channel).ToUnixTimeMilliseconds())
             .ToList();
         if (request.Lost == "gap") entries = await tier.FindIntactAsync(entries, now, cancel);
+        else await tier.SkipExpiredAsync(entries, now, cancel);
         var (_, missing) = await tier.AdoptAsync(entries, now, cancel);
 
         // The cores that signed these may be of epochs that the restored ledger lacks, so a later adoption needs new signatures.

@@ -93,7 +93,7 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
             cancel.ThrowIfCancellationRequested();
         }
 
-        if (!patch.IsUsable) return false;
+        if (!patch.IsUsable) return fetcher.ExpiredFrom is { } first && archive.Repair.SkipExpired(patch, first);
         if (!archive.Repair.Store(patch))
         {
             fetcher.MayComeLater = true;

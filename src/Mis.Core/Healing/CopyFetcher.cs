@@ -12,12 +12,18 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     private static readonly TimeSpan Penalty = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<CopySource, long> _failed = [];
+    private readonly List<(CopySource Source, ulong First)> _expired = []; // The claims about the current span.
     private int _turn;
     private uint _firstEpoch = 1;
     private ulong _endOfSingleCore;
 
     /// <summary>Gets or sets whether a fetch has failed for a reason that may pass: a source or the ledger was not available.</summary>
     public bool MayComeLater { get; set; }
+
+    /// <summary>
+    /// Gets from where the span of the last fetch has expired on f + 1 sources; null unless that found no copy.
+    /// </summary>
+    public ulong? ExpiredFrom { get; private set; }
 
     /// <summary>Gets whether a copy that cannot be verified ends the fetch with an exception, which tells the cause.</summary>
     public bool Throws { get; init; }
@@ -41,6 +47,8 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     /// <summary>The same, but if there is no verified copy, it passes on those that too few sources have confirmed.</summary>
     public ArchiveCopy? Fetch(ArchiveSpan span, Action<ArchiveCopy>? onUnconfirmed, CancellationToken cancel)
     {
+        ExpiredFrom = null;
+        _expired.Clear();
         if (Previous?.Take(span, cancel) is { } adopted) return adopted;
         span = Previous?.After(span) ?? span;
         var (candidates, absent) = (new List<Candidate>(), 0);
@@ -72,6 +80,9 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
                 return Accept(alike, span.Last);
         }
 
+        // No seal shows that events have expired, so it takes a correct core or a trusted source to say so.
+        var claims = _expired.OrderBy(claim => claim.First).Where((claim, rank) => rank >= faults || claim.Source.IsTrusted);
+        ExpiredFrom = claims.Min(claim => (ulong?)claim.First);
         foreach (var candidate in candidates) onUnconfirmed?.Invoke(candidate.Copy);
         MayComeLater |= absent + candidates.Count < sources.Count;
         MayComeLater |= candidates.Count > 0 && seals.Locate(span.Last, cancel) is (false, false);
@@ -104,6 +115,13 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
             }
 
             if (!copy.Fits(span)) throw new InvalidDataException(CopySource.Malformed);
+            if (copy.IsExpired)
+            {
+                if (!source.NeedsSeal()) _expired.Add((source, copy.First));
+                absent++;
+                return null;
+            }
+
             var confirmed = seals.Verify(span, copy, allowsOthers: false, cancel);
             var items = confirmed <= span.Last ? [] : seals.Describe(span, copy);
             return (seals.WithoutEventless(copy), confirmed, items);

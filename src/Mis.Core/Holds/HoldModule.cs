@@ -26,8 +26,8 @@ internal sealed class HoldModule(LedgerModule ledger) : CoreModule, IHostModule
             core.Domain.Quorums, cancel => model.QueryAsync(state => state.Feed.Head, cancel),
             cancel => FeedHeads.ReadAsync(ledger.Ledger!.Client, core.Config.Self.Id, cancel), TimeProvider.System);
         core.Services.Add(new("holds", _confirmation.RunAsync) { ShowsInHealth = false });
-        ledger.Ledger!.HeldSince = () => host.State.AllTenants.SelectMany(tenant => tenant.Get<AgreedHolds>().Current.Holds)
-            .Min(hold => (DateTimeOffset?)new HoldStart(hold.Channel, hold.Since).KeptSince);
+        ledger.Ledger!.HeldSince = () => host.State.Get<AgreedHolds>().Current.Holds.Where(hold => hold.RemovedTenant is not null)
+            .Min(hold => (DateTimeOffset?)new HeldPeriod(hold.Channel, hold.Since).KeptSince);
     }
 
     public override void Map(ApiRouter api)

@@ -8,8 +8,9 @@ namespace Massif.Mis.Core;
 /// <param name="confirm">See <see cref="StateConfirmation.Confirm"/>.</param>
 internal sealed class StateHolds(Func<HoldsResponse> read, Func<bool> confirm) : IArchiveHolds
 {
-    public IReadOnlyList<HoldStart> Current =>
-        [.. read().Holds.Where(hold => hold.RemovedTenant is null).Select(hold => new HoldStart(hold.Channel, hold.Since))];
+    public IReadOnlyList<HeldPeriod> Current =>
+        [.. read().Holds.Where(hold => hold.RemovedTenant is null)
+            .Select(hold => new HeldPeriod(hold.Channel, hold.Since, hold.Until))];
 
     public bool Confirm() => confirm();
 }

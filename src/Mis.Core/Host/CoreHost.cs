@@ -229,6 +229,13 @@ public sealed class CoreHost
         return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, epoch);
     }
 
+    /// <summary>Stops the intake of the tenants whose holds leave no room (R19). False in a domain without tenants.</summary>
+    public bool SetFullTenants(IReadOnlyList<ushort> tenants)
+    {
+        _replica.Full?.Set(tenants, Now);
+        return _replica.Full is not null;
+    }
+
     /// <summary>Returns the status of this replica.</summary>
     public ReplicaReport Status(int processId, string version)
     {

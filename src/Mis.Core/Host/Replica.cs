@@ -74,6 +74,7 @@ public sealed class Replica
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
         if (TenantRates.IsUsedIn(parts.Domain)) Rates = Kernel.Add(new TenantRates(Kernel, Broadcast));
         if (TenantWork.IsUsedIn(parts.Domain)) _work = Kernel.Add(new TenantWork(Kernel, Broadcast, state.ScratchOfTenants!.Work));
+        if (parts.Domain.Tenants.Count > 0) Full = Kernel.Add(new FullTenants(Kernel, Broadcast, ended?.Full));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
@@ -127,6 +128,9 @@ public sealed class Replica
 
     /// <summary>Gets the rate quotas; null if no tenant has one.</summary>
     internal TenantRates? Rates { get; }
+
+    /// <summary>Gets what stops the intake of tenants without room; null in a domain without tenants.</summary>
+    internal FullTenants? Full { get; }
 
     /// <summary>Gets the protocol of the fleet; null below feature level 3.</summary>
     internal FleetProtocol? Fleet { get; }

@@ -35,6 +35,11 @@ internal sealed class TenantArchive(DomainTenant tenant, ArchiveSettings setting
     /// <summary>Gets or sets when its retention ran last; null if it is due. Only the keeper uses it.</summary>
     public long? Tidied { get; set; }
 
+    /// <summary>
+    /// Gets or sets whether legal holds left no room at the last run of its retention, so that its intake waits.
+    /// </summary>
+    public bool IsFull { get; set; }
+
     /// <summary>Gets the gaps, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps => _gaps.All;
 

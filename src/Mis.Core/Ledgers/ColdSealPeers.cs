@@ -41,7 +41,13 @@ internal sealed class ColdSealPeers(Func<long, CancellationToken, Task<ColdSeals
             .Find(moved => moved.Bundle == seals.Bundle && moved.Id == seals.Id.Hash);
     }
 
-    /// <summary>Returns the time from which any core needs seals. One that does not respond may need all.</summary>
-    public async Task<DateTimeOffset> GetNeedsAsync(DateTimeOffset own, CancellationToken cancel) =>
-        (await request(0, cancel)).Select(page => page?.Needs ?? DateTimeOffset.MinValue).Append(own).Min();
+    /// <summary>Returns a test for whether any core needs the file that is named after the second before a time.</summary>
+    /// <remarks>A core that does not respond may need all.</remarks>
+    public async Task<Func<DateTimeOffset, bool>> GetNeedsAsync(ColdSealsResponse own, CancellationToken cancel)
+    {
+        var cores = (await request(0, cancel)).Append(own).ToList();
+        var since = cores.Min(core => core?.Needs ?? DateTimeOffset.MinValue);
+        var held = cores.SelectMany(core => core?.Held ?? []).OfType<ObjectPeriod>().ToList();
+        return end => end > since || held.Exists(period => end > period.Since && end.AddSeconds(-1) <= period.Until);
+    }
 }

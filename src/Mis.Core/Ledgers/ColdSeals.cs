@@ -53,9 +53,11 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     public void Attach() => (Files.FetchMoved, scrubber.CheckSeals) = (Reader.ReadAsync, CheckAsync);
 
     /// <summary>Handles <see cref="ColdApi.Seals"/>.</summary>
-    public async Task<ColdSealsResponse> ListAsync(long first, CancellationToken cancel) => new(
-        [.. Enumerable.Range(0, ColdApi.SealsPageSize).Select(step => MovedSeals.Read(Files, first + step)?.ToLine()).OfType<string>()],
-        await FindNeedsAsync(cancel));
+    public async Task<ColdSealsResponse> ListAsync(long first, CancellationToken cancel)
+    {
+        var moved = Enumerable.Range(0, ColdApi.SealsPageSize).Select(step => MovedSeals.Read(Files, first + step)?.ToLine());
+        return await FindNeedsAsync(listsHeld: first == 0, cancel) with { Objects = [.. moved.OfType<string>()] };
+    }
 
     /// <summary>Returns whether this core is known to have the seals at some indexes of the ledger.</summary>
     public bool IsReadable(ulong first, ulong last) =>
@@ -160,7 +162,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         {
             var tooLarge = await MoveOldestAsync(tree, cancel);
             await ScrubAsync(tree, cancel);
-            if (sweeps) await shelf.SweepAsync(await peers.GetNeedsAsync(await FindNeedsAsync(cancel), cancel), Now, cancel);
+            if (sweeps) await SweepAsync(cancel);
             _error = tooLarge is null ? null : $"{tooLarge} exceeds 32 MiB, so it stays on this core";
         }
         catch (LedgerGapException gap) when (!gap.IsOutage)
@@ -337,20 +339,28 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         Files.Delete(MovedSeals.NameOf(seals.Bundle));
     }
 
-    private async Task<DateTimeOffset> FindNeedsAsync(CancellationToken cancel)
+    private async Task SweepAsync(CancellationToken cancel)
     {
-        if (scrubber is not { Tree: { } tree, Needed: { FirstArchived: { } first, OldestInJournal: { } oldest, Cutoffs: var cutoffs } })
-            return DateTimeOffset.MinValue;
+        var own = await FindNeedsAsync(listsHeld: true, cancel);
+        await shelf.SweepAsync(await peers.GetNeedsAsync(own, cancel), Now, cancel);
+    }
+
+    private async Task<ColdSealsResponse> FindNeedsAsync(bool listsHeld, CancellationToken cancel)
+    {
+        if (scrubber is not { Tree: { } tree, Needed: { FirstArchived: { } first, OldestInJournal: { } oldest } needed })
+            return new([], DateTimeOffset.MinValue);
         try
         {
             var reader = new LedgerReader(tree, new([]));
             var index = await reader.FindFirstAsync(leaf => leaf.Position >= first, cancel);
             var archived = index < tree.Head.Size ? (await reader.ReadLeafAsync(index, cancel)).When : oldest;
-            return cutoffs.Select(cutoff => cutoff.Time).Append(oldest).Append(archived).Min();
+            var since = needed.Cutoffs.Select(cutoff => cutoff.Time).Concat([oldest, archived, needed.HeldSince ?? oldest]).Min();
+            var held = listsHeld && needed.Held.Count > 0 ? await HeldSeals.FindPeriodsAsync(tree, needed.Held, cancel) : null;
+            return new([], since) { Held = held };
         }
         catch (LedgerGapException)
         {
-            return DateTimeOffset.MinValue;
+            return new([], DateTimeOffset.MinValue);
         }
     }
 }

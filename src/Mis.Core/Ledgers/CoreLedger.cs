@@ -156,7 +156,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
     internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;
 
-    /// <summary>Gets or sets the function that returns the agreed time from which legal holds keep events; null if none does.</summary>
+    /// <summary>
+    /// Gets or sets the function that returns the agreed time from which holds keep events of removed tenants, or null.
+    /// </summary>
     internal Func<DateTimeOffset?> HeldSince { get; set; } = static () => null;
 
     /// <summary>Gets the connections to the cores.</summary>
@@ -204,17 +206,19 @@ public sealed class CoreLedger : IDisposable
         var (settings, archive) = (_config.Options.ArchiveIn(_config.Domain), Archive());
         var now = TimeProvider.System.GetUtcNow();
         var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, CutoffFor);
-        if (settings is not null && HeldSince() is { } held) cutoffs.Add((held, 0));
         // If the journal begins in the future, its later batches may have earlier times.
         var oldest = OldestInJournal() is { } time && time <= now ? time : default(DateTimeOffset?);
         if (settings is null) return new(cutoffs, ulong.MaxValue, oldest);
-        if (Domain.Tenants.Count == 0) return new(cutoffs, archive?.View.FirstStored, oldest);
         if (Archives is not { IsOpen: true, All: [_, ..] all }) return new(cutoffs, null, oldest);
 
         // A tenant that lacks nothing needs only the seals of its own events, however long its retention is.
         var lacking = all.Skip(1).Where(own => own.Archive.Range.Channels.Values.Append(own.Archive.Range.First).Max() > 1);
         cutoffs.AddRange(lacking.SelectMany(own => SealRetention.CutoffsOf(own.Settings, own.Archive.Evicted, CutoffFor)));
-        return new(cutoffs, all.Min(own => own.Archive.View.FindFirstBatch()), oldest);
+        var hasHolds = all.ToLookup(SealRetention.HasHolds);
+        var firsts = hasHolds[false].Select(own => own.Archive.View)
+            .Select(view => Domain.Tenants.Count == 0 ? view.FirstStored : view.FindFirstBatch());
+        var usual = new SealRetention(cutoffs, firsts.Append(ulong.MaxValue).Min(), oldest) { HeldSince = HeldSince() };
+        return hasHolds[true].Aggregate(usual, (needs, own) => needs.WithHeld(own, CutoffFor));
 
         DateTimeOffset CutoffFor(int days) => _expiry.Cutoff(now, TimeSpan.FromDays(days));
     }

@@ -94,7 +94,7 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
         _edge.Add(leaf, (tile, bytes) => Files.Write(LedgerFiles.NameOf(tile), bytes));
         if (!Leaf.IsOf(leaf, LeafKind.Erase)) return;
         Flush();
-        await scrubber.EraseAsync(CurrentTree(), Leaf.Parse(leaf).Erases, cancel);
+        await scrubber.EraseAsync(CurrentTree(), Leaf.Parse(leaf), cancel);
     }
 
     /// <summary>Removes what a crash or an earlier origin has left in the files of a bundle.</summary>

@@ -51,6 +51,9 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <summary>Gets the last result of <see cref="Retention"/>.</summary>
     public SealRetention Needed => _retention;
 
+    /// <summary>Gets the size of the seals that only the legal holds of tenants keep.</summary>
+    public HeldSeals Held { get; } = new(files);
+
     /// <summary>Gets the sources to repair from.</summary>
     public IReadOnlyList<ILedgerSource> Peers => peers;
 
@@ -91,6 +94,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
             {
                 Keeps = leaf => _retention.Keeps(leaf),
                 FetchesSeal = seal => _retention.Needs(seal),
+                IsOnlyHeld = seal => _retention.IsOnlyHeld(seal),
                 CheckSeals = CheckSeals,
             };
             _check = new(files, _repair, keyFile) { OnChecked = bundle => new SubjectIndex(files).Summarize(bundle) };
@@ -127,10 +131,11 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     }
 
     /// <summary>Removes bodies from the copy. If a tile is missing, a later check does it.</summary>
-    public async Task EraseAsync(TileTree tree, IEnumerable<long> indexes, CancellationToken cancel)
+    public async Task EraseAsync(TileTree tree, Leaf erasure, CancellationToken cancel)
     {
         try
         {
+            var indexes = await new LedgerReader(tree, new([])).ReadTargetsAsync(erasure, cancel);
             await _repair!.EraseAsync(tree, indexes, cancel);
         }
         catch (LedgerGapException)
@@ -211,6 +216,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         try
         {
             await check.ExpireAsync(tree, cancel);
+            await Held.MeasureIfDueAsync(tree, _retention, cancel);
             Interlocked.Exchange(ref _bytesPerDay, await check.BytesPerDayAsync(tree, cancel));
         }
         catch (LedgerGapException)

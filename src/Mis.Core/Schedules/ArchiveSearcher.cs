@@ -6,6 +6,7 @@ using Massif.Cep.Results;
 using Massif.Cep.Schedules;
 using Massif.Cep.Stages;
 using Massif.Contracts;
+using Massif.Events;
 using Massif.Replicated.Schedules;
 
 namespace Massif.Mis.Core.Schedules;
@@ -119,7 +120,7 @@ internal sealed class ArchiveSearcher(
             var newAfter = run.Inputs!.NewAfter;
             // An archive that begins later refuses this question, so the core abstains (J2).
             var arrived = new SearchQuestion(newAfter + 1, run.End) { Where = condition, Stages = plan, Turn = turn };
-            if (run.End > newAfter) archive.Scan(arrived, stages, cancel);
+            if (run.End > newAfter) archive.Scan(arrived with { Expired = ExpiredRanges.None }, stages, cancel);
             var earlier = (arrived with { First = range.First, Channels = range.Channels }).Between(1, newAfter);
             foreach (var part in WithinRetention(earlier, archive.Options, run)) archive.Scan(part, stages, cancel);
         }

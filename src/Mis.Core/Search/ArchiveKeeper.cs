@@ -38,6 +38,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private ulong? _uncommitted; // The next position, while the archive has taken others since its last commit.
     private long? _destroyed; // When the archives of removed tenants were looked for.
+    private List<ushort>? _full; // The tenants that the host was last told of.
     private long _skipped;
     private bool _hasExplainedLevel;
 
@@ -67,6 +68,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     /// <summary>Gets the function that returns the size of the ledger's seals. They take up to half of the size limit.</summary>
     public Func<long> SealBytes { get; init; } = static () => 0;
+
+    /// <summary>Gets the function that returns the size of the further seals that the holds of a tenant keep.</summary>
+    public Func<ushort, long> HeldSealBytes { get; init; } = static _ => 0;
+
+    /// <summary>Gets the function that tells the host which tenants have no room because of their holds.</summary>
+    public Func<IReadOnlyList<ushort>, CancellationToken, Task> OnFull { get; init; } = static (_, _) => Task.CompletedTask;
 
     /// <summary>Gets the function that tells the host whether the archive waits for disk space.</summary>
     public Action<bool> OnOutOfSpace { get; init; } = static _ => { };
@@ -193,7 +200,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             };
             writer = opener.Open(cancel);
             var archives = writer.Archives;
-            var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger);
+            var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger) { HeldSealBytes = HeldSealBytes };
             if (ObjectsEnd is { } end)
                 foreach (var own in archives) own.Archive.EndObjectsAfter(end);
             var tiers = archives.Select(own => new ColdArchive(own.Tenant, own.Archive, () => tidier.Tidy(own)));
@@ -233,6 +240,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             StreamsSql = StreamsSql,
             IsColumnar = IsColumnar,
             HasSegments = HasSegments,
+            HoldsTakeRoom = !tenant.IsDefault,
             Time = time,
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         };
@@ -250,6 +258,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var own = new TenantArchive(tenant, settings.For(tenant), archive)
         {
             Healing = tenant.IsDefault ? Healing : CreateHealing(tenant),
+            IsFull = !tenant.IsDefault && archive.Usage.IsFull,
             ReadWriteOffs = Losses is null ? null : () => Losses.WriteOffs,
         };
         own.ApplyWriteOffs();
@@ -355,6 +364,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         OnOutOfSpace(writer.Default.Archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
         tidier.TidyDue();
         writer.Save(); // Otherwise files that have expired would count as lost after a crash.
+        var full = writer.Archives.Where(own => own.IsFull).Select(own => own.Tenant.Number).ToList();
+        if (Tenants.Count > 0 && _full?.SequenceEqual(full) is not true) Wait(OnFull(full, cancel));
+        _full = full;
     }
 
     // The events wait in the journal, and then in the spools of the edges.
@@ -384,8 +396,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private TimeSpan PauseOf(ArchiveWriter writer) =>
         writer.Default.Archive.IsExchanging || writer.Archives.Any(own => own.Archive.HasFullFile) ? ReadPause
-        : Members is null ? ArchiveTidier.Interval
-        : MemberPause;
+        : Members is not null ? MemberPause
+        : _full is [_, ..] ? ArchiveTidier.IntervalIfFull
+        : ArchiveTidier.Interval;
 
     /// <summary>Returns whether to commit. The time spent on compaction counts as waiting, but not as reading.</summary>
     private bool IsCommitDue(bool hasMore, long idle, long reading) =>

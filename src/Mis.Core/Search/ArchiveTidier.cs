@@ -22,8 +22,15 @@ internal sealed partial class ArchiveTidier(
     /// <summary>Gets the longest time between two runs of an archive's retention.</summary>
     public static TimeSpan Interval { get; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>Gets that time for an archive whose intake waits, so that it resumes soon after a hold is lifted.</summary>
+    public static TimeSpan IntervalIfFull { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>Gets the function that returns the size of the seals that only the holds of a tenant keep.</summary>
+    public Func<ushort, long> HeldSealBytes { get; init; } = static _ => 0;
+
     /// <summary>Returns whether an archive has a full file, or its retention has not run for a while.</summary>
-    public bool IsDue(TenantArchive own) => own.Archive.HasFullFile || own.Tidied is not { } last || time.GetElapsedTime(last) >= Interval;
+    public bool IsDue(TenantArchive own) => own.Archive.HasFullFile || own.Tidied is not { } last
+        || time.GetElapsedTime(last) >= (own.IsFull ? IntervalIfFull : Interval);
 
     /// <summary>Tidies the archives that are due, for about one turn. Only the keeper calls it.</summary>
     public void TidyDue()
@@ -45,8 +52,10 @@ internal sealed partial class ArchiveTidier(
         var (archive, budget) = (own.Archive, findBudget());
         var before = archive.Usage;
         var limit = archives.Count == 1 ? budget : shares.Grant(own.Tenant.Number, budget, [.. archives.Select(DemandOf)]);
+        archive.Held.SealBytes = HeldSealBytes(own.Tenant.Number);
         archive.Tidy(time.GetUtcNow(), limit);
         var after = archive.Usage;
+        own.IsFull = after.IsFull;
         if (after.EvictedBytes == before.EvictedBytes) return;
         var setting = limit == QuotaOf(own) ? "the tenant's archive_gib" : "limit_gib";
         var log = TenantLogger.For(logger, own.Tenant);
@@ -54,8 +63,8 @@ internal sealed partial class ArchiveTidier(
     }
 
     // Local copies of cold objects count too. Otherwise each tenant could fill all the free room with them.
-    private static ArchiveDemand DemandOf(TenantArchive own) =>
-        new(own.Tenant.Number, own.Archive.Range.Bytes, QuotaOf(own));
+    private ArchiveDemand DemandOf(TenantArchive own) =>
+        new(own.Tenant.Number, own.Archive.Range.Bytes + HeldSealBytes(own.Tenant.Number), QuotaOf(own));
 
     private static long? QuotaOf(TenantArchive own) => own.Tenant.Quotas.ArchiveGib * (1024L * 1024 * 1024);
 

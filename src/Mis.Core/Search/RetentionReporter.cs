@@ -19,7 +19,7 @@ internal sealed class RetentionReporter(
     NodeOptions options, ArchiveSettings? effective, Journal journal, Func<IReadOnlyList<TenantArchive>> listArchives,
     Func<bool> hasMembers)
 {
-    private const int LedgerForecastDays = 90;
+    private const int LedgerForecastDays = 90, MaxTenants = 64;
 
     private readonly CoreOptions _core = options.Core!;
     private readonly ColdStoreReporter _coldStore = new(options, effective);
@@ -45,7 +45,7 @@ internal sealed class RetentionReporter(
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
             Archive = archive is null ? null : Describe(archive, effective!, seals, now),
-            HeldBytesOfTenants = archives.Skip(1).Sum(own => own.Archive.Usage.HeldBytes) is > 0 and var held ? held : null,
+            FullTenants = ListFull(archives),
             Keeps = _coldStore.Keeps(),
             ColdStore = _coldStore.Report(),
             LedgerBytes = Ledger?.Bytes.Permanent + seals,
@@ -57,6 +57,7 @@ internal sealed class RetentionReporter(
     public RetentionReport Report(TenantArchive? own, DateTimeOffset now) => own is null ? new() : new()
     {
         Archive = Describe(own.Archive, own.Settings, seals: 0, now),
+        FullTenants = ListFull([own]),
         Keeps = own.Settings.Kept with { Cold = null },
     };
 
@@ -93,7 +94,7 @@ internal sealed class RetentionReporter(
         return new()
         {
             HeldSince = held.Count == 0 ? null : held.ToDictionary(one => one.Name, one => one.Since!.Value),
-            HeldBytes = usage.HeldBytes > 0 ? usage.HeldBytes : null,
+            HeldBytes = usage.HeldBytes > 0 && !archive.Options.HoldsTakeRoom ? usage.HeldBytes : null,
             Oldest = usage.Oldest,
             OldestByChannel = settings.Channels.Select(channel => (channel.Name, Time: archive.View.OldestOf(channel.Name)))
                 .Where(one => one.Time is not null).ToDictionary(one => one.Name, one => one.Time!.Value),
@@ -106,6 +107,10 @@ internal sealed class RetentionReporter(
             Forecasts = ArchiveForecast.Of(AllowsColdTier ? settings : settings with { Cold = null }, rates),
         };
     }
+
+    private static List<string>? ListFull(IEnumerable<TenantArchive> archives) =>
+        archives.Where(own => own.IsFull).Select(own => own.Tenant.Name).Take(MaxTenants)
+            .ToList() is [_, ..] names ? names : null;
 
     private static long? SecondsOf(TimeSpan? span) => span is { } known ? Math.Max(0, (long)known.TotalSeconds) : null;
 }

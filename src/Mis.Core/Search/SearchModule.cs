@@ -110,7 +110,9 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
             StopAtFreePercent = options.StopAtFreePercent,
-            SealBytes = () => ledger.Ledger?.Scrubber.Bytes.Seals ?? 0,
+            SealBytes = () => CountSharedSealBytes(core.Domain),
+            HeldSealBytes = tenant => ledger.Ledger?.Scrubber.Held.BytesOf(tenant) ?? 0,
+            OnFull = (tenants, cancel) => model.AskAnyTimeAsync(current => current.SetFullTenants(tenants), cancel),
             Healing = ledger.Ledger?.Healing,
             CreateHealing = tenant => ledger.Ledger?.CreateHealing(tenant, core.Logger),
             ReadExpired = ledger.Ledger is { } copy ? (tenant, cancel) => ExpiredHistory.ReadAsync(copy.ClientFor(tenant), cancel) : null,
@@ -158,6 +160,14 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             IsOfTenant = true,
             Sign = (entry, cancel) => copy.Sign(entry, tenant, model, cancel),
         });
+    }
+
+    // Until it is known which seals the holds of tenants keep, none count, because they would evict the events of all.
+    private long CountSharedSealBytes(DomainDescription domain)
+    {
+        if (ledger.Ledger?.Scrubber is not { } copy) return 0;
+        var held = domain.Tenants.Count == 0 ? 0 : copy.Held.TotalBytes;
+        return Math.Max(0, (copy.Bytes.Seals - held) ?? 0);
     }
 
     private static UsageResponse? UsageOf(EventArchive? archive) => archive is null

@@ -20,6 +20,9 @@ internal static class SearchQuery
     {
         error = "";
         if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
+        var expired = request.Expired is { } ranges ? ExpiredRanges.Parse(ranges) : null;
+        if (request.Expired is not null && expired is null)
+            error = "expired must be names and ranges, such as :10-19_40-49,audit:";
         var place = default(FeedPlace?);
         if (request is { From: { Length: > 0 } from, Stages: null })
         {
@@ -30,6 +33,7 @@ internal static class SearchQuery
         var question = new SearchQuestion((ulong)request.First, (ulong)request.Last)
         {
             Channels = channels,
+            Expired = expired,
             Limit = request.Limit,
             From = place,
             Cursor = request is { From.Length: > 0, Stages: not null } ? request.From : null,

@@ -41,6 +41,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
         var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
         var response = new ArchiveResponse(
             range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
+        if (!range.Expired.IsEmpty) response = response with { Expired = $"{range.Expired}" };
         if (WriteOffVersion() > 0) response = response with { HasWriteOffs = true };
         if (request.Shares is { } shares && api.Trust.Has(Feature.Slices))
         {

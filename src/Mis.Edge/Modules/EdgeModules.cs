@@ -20,6 +20,7 @@ public sealed class EdgeModules
         Quiet = Add(new QuietModule(parts, streams));
         Commands = Add(new CommandModule(options, parts, streams.Bulk.Source, sources, enforcement, now));
         Fleet = Add(new FleetModule(parts, streams));
+        Space = Add(new SpaceModule(parts));
     }
 
     /// <summary>Gets the commands of the cores.</summary>
@@ -29,6 +30,8 @@ public sealed class EdgeModules
     public FleetModule Fleet { get; }
 
     internal QuietModule Quiet { get; }
+
+    internal SpaceModule Space { get; }
 
     internal Instant? NextDeadline
     {

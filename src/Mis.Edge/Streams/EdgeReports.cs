@@ -63,7 +63,10 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
     {
         while (path.Tenants.Pauses.TakeReport() is { } tenant)
         {
-            var message = "the tenant exceeds its rate quota, so its senders wait and its datagrams are dropped";
+            var cause = tenant.FullUntil > now.Now
+                ? "legal holds fill the tenant's archive"
+                : "the tenant exceeds its rate quota";
+            var message = $"{cause}, so its senders wait and its datagrams are dropped";
             Report(EventActions.Refused, message, now, tenant: tenant.Name);
         }
     }

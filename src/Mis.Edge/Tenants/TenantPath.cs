@@ -34,6 +34,9 @@ internal sealed class TenantPath(string name, ushort number)
     /// <summary>Gets or sets when its inputs may read again; null unless it is over its quota.</summary>
     public Instant? PausedUntil { get; set; }
 
+    /// <summary>Gets or sets until when the cores have no room for its events; null if they have.</summary>
+    public Instant? FullUntil { get; set; }
+
     /// <summary>Gets or sets when an excess may become an event again.</summary>
     public Instant? NextQuotaReport { get; set; }
 

@@ -5,7 +5,7 @@ using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Tenants;
 
-/// <summary>Pauses the inputs of a tenant that exceeds its rate quota, or that the edge may not serve any more.</summary>
+/// <summary>Pauses the inputs of a tenant that exceeds its rate or its room, or that the edge may not serve any more.</summary>
 /// <remarks>
 /// A stream is one queue for all tenants, so an excess must stay out of the spool. Events that were read are never dropped for
 /// it: they become a debt, and the pause lasts until that is paid.
@@ -34,7 +34,8 @@ internal sealed class TenantPauses(Counters counters)
 
         if (tenant.Quota is not { } quota) return true;
         quota.Spend(1, now);
-        if (tenant.PausedUntil is null && quota.PaidUntil > now) Pause(tenant, quota, now);
+        if (tenant.PausedUntil is null && quota.PaidUntil > now)
+            Pause(tenant, quota.PaidUntil.PlusMilliseconds(SavingMilliseconds), now);
         return true;
     }
 
@@ -48,6 +49,7 @@ internal sealed class TenantPauses(Counters counters)
             // What was on its way at the start of the pause has added to the debt.
             tenant.PausedUntil = tenant.Quota?.PaidUntil > now
                 ? tenant.Quota!.PaidUntil.PlusMilliseconds(SavingMilliseconds) : null;
+            if (tenant.FullUntil > now) tenant.PausedUntil ??= tenant.FullUntil;
             NextDeadline = Instant.Earlier(NextDeadline, tenant.PausedUntil);
             if (tenant.PausedUntil is not null || tenant.Refusal is not null) continue;
             tenant.Sources.Listen(true, now);
@@ -63,6 +65,14 @@ internal sealed class TenantPauses(Counters counters)
         if (tenant.Quota?.PerSecond == rate) return;
         tenant.Quota = rate is { } perSecond ? new(perSecond) : null;
         if (tenant.PausedUntil is not null) NextDeadline = default(Instant);
+    }
+
+    /// <summary>Pauses a tenant until a time because the cores have no room for it, or with null ends that.</summary>
+    public void SetFull(TenantPath tenant, Instant? until, Instant now)
+    {
+        if (until is null && tenant.FullUntil is not null) NextDeadline = default(Instant);
+        tenant.FullUntil = until;
+        if (until is { } end && tenant.PausedUntil is null) Pause(tenant, end, now);
     }
 
     /// <summary>Pauses the inputs of a tenant with a <see cref="TenantPath.Refusal"/>.</summary>
@@ -89,9 +99,9 @@ internal sealed class TenantPauses(Counters counters)
     private void Announce(TenantPath tenant, bool isPaused) =>
         _changes[tenant.IsOwner ? DomainTenant.All : tenant.Name] = isPaused;
 
-    private void Pause(TenantPath tenant, RateQuota quota, Instant now)
+    private void Pause(TenantPath tenant, Instant until, Instant now)
     {
-        tenant.PausedUntil = quota.PaidUntil.PlusMilliseconds(SavingMilliseconds);
+        tenant.PausedUntil = until;
         NextDeadline = Instant.Earlier(NextDeadline, tenant.PausedUntil);
         _paused.Add(tenant);
         tenant.Sources.Listen(false, now);

@@ -67,6 +67,9 @@ public enum EnvelopeContent : byte
 
     /// <summary>A <see cref="PromiseBody"/>, from an edge to replicas. Requires feature level 4.</summary>
     IdlePromise = 23,
+
+    /// <summary>The tenants that must wait for room, from a replica to shared edges (R19). Requires feature level 4.</summary>
+    FullTenants = 24,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>

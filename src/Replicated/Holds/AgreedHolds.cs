@@ -25,9 +25,13 @@ public sealed class AgreedHolds(DomainDescription domain)
 
     /// <summary>Returns a rejection while there is any hold.</summary>
     /// <param name="what">What is not possible, such as "ledger entries cannot be erased".</param>
-    public Rejection? CheckNone(string what) => Current.Holds is [var hold, ..]
-        ? new(RejectionCodes.Forbidden, $"{what} while the legal hold {hold.Name} is in effect; see: massif hold ls{_tenantOption}")
-        : null;
+    /// <param name="removedTenant">The tenant from which the holds were taken over; null for this tenant's own.</param>
+    public Rejection? CheckNone(string what, string? removedTenant = null)
+    {
+        if (Current.Holds.FirstOrDefault(one => one.RemovedTenant == removedTenant) is not { } hold) return null;
+        var message = $"{what} while the legal hold {hold.Name} is in effect; see: massif hold ls{_tenantOption}";
+        return new(RejectionCodes.Forbidden, message);
+    }
 
     /// <summary>Returns whether a removed tenant still has holds, so that its archive and key must stay. Ask the default tenant.</summary>
     public bool Protects(string removedTenant) => Current.Holds.Any(hold => hold.RemovedTenant == removedTenant);

@@ -12,7 +12,7 @@ internal sealed class HeldStores(ModuleSet provider)
     {
         if (before is null) return null;
         if (ArchiveShortening.Between(before, before with { Cold = after?.Cold }) is [var loss, ..])
-            return holds.CheckNone($"no description is accepted in which {loss}");
+            return holds.CheckNone($"no description is accepted in which {loss}", removedTenant: RemovedTenantOf(holds));
 
         // Without its own retention, a channel is searched only as far back as the others.
         var merged = before.Channels.Keys.Except(after?.Channels.Keys ?? []).Order(StringComparer.Ordinal);
@@ -21,9 +21,14 @@ internal sealed class HeldStores(ModuleSet provider)
             : null;
     }
 
-    /// <summary>Returns a rejection while any tenant has a hold.</summary>
-    /// <inheritdoc cref="AgreedHolds.CheckNone" path="/param"/>
-    public Rejection? CheckNone(string what) => FirstOf(state => state.Get<AgreedHolds>().CheckNone(what));
+    /// <summary>Gets whether any tenant has a hold.</summary>
+    public bool HasAny => provider.WithTenants.Any(state => state.Get<AgreedHolds>().Current.Holds.Count > 0);
+
+    /// <summary>Returns a rejection while a tenant has a hold, also one that has been removed.</summary>
+    public Rejection? CheckNone(string tenant, string what) =>
+        provider.WithTenants.FirstOrDefault(state => state.Domain.Tenant.Name == tenant) is { } own
+            ? own.Get<AgreedHolds>().CheckNone(what)
+            : provider.Get<AgreedHolds>().CheckNone(what, removedTenant: tenant);
 
     /// <summary>Returns why the next description would put held events out of reach; null if it would not.</summary>
     public Rejection? Check(DomainDescription next) => FirstOf(state =>
@@ -41,6 +46,10 @@ internal sealed class HeldStores(ModuleSet provider)
         foreach (var state in provider.WithTenants.Where(state => next.FindTenant(state.Domain.Tenant.Name) is null))
             provider.Get<AgreedHolds>().Inherit(state.Domain.Tenant.Name, state.Get<AgreedHolds>().Current.Holds);
     }
+
+    // The events of a removed tenant may be in the cold store too.
+    private static string? RemovedTenantOf(AgreedHolds holds) =>
+        holds.Current.Holds is [var first, ..] ? first.RemovedTenant : null;
 
     private static DomainArchive? ArchiveOf(DomainDescription domain, DomainTenant tenant) =>
         tenant.Archive is { } own ? own with { Cold = domain.Archive?.Cold } : domain.Archive;

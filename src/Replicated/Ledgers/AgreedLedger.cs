@@ -129,8 +129,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
         return secret;
     }
 
-    /// <summary>Appends the leaf that erases the bodies of others.</summary>
-    internal void Erase(IEnumerable<long> indexes) => Append(LeafKind.Erase, [.. indexes.Select(index => Invariant($"{index}"))], []);
+    /// <summary>Appends the leaf that erases the bodies of others; with a tenant, only those of its entries.</summary>
+    internal void Erase(IEnumerable<long> indexes, string? tenant = null) =>
+        Append(LeafKind.Erase, Leaf.FieldsOfErasure(indexes, tenant), []);
 
     /// <summary>Appends the leaf for some redactions of one erasure.</summary>
     internal void Redact(long erasure, DomainTenant tenant, IEnumerable<Redaction> redactions)

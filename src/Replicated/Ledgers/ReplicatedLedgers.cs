@@ -12,7 +12,7 @@ internal static class ReplicatedLedgers
         var ledger = new AgreedLedger(state.Domain, position, store);
         var quotas = new LedgerQuotas(state.Domain, ledger, state.Counters, raise);
         var handler = new LedgerHandler(
-            ledger, state.Domain.Has(Feature.LedgerQuotas) ? quotas : null, new HeldStores(state).CheckNone);
+            state.Domain, ledger, state.Domain.Has(Feature.LedgerQuotas) ? quotas : null, new HeldStores(state));
         return
         [
             new(

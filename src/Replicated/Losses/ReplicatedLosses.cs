@@ -20,7 +20,7 @@ internal static class ReplicatedLosses
             : (int?)null;
         var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays)
         {
-            IsHeld = () => state.WithTenants.Any(tenant => tenant.Get<AgreedHolds>().Current.Holds.Count > 0),
+            IsHeld = () => new HeldStores(state).HasAny,
         };
         var reportBytes = 8L * AgreedWriteOffs.MaxPostLength * state.Domain.Replicas.Count;
         return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes + reportBytes)]);

@@ -172,7 +172,7 @@ public sealed class HoldTests
 
     private sealed class Holds : IArchiveHolds
     {
-        public IReadOnlyList<HoldStart> Current { get; set; } = [];
+        public IReadOnlyList<HeldPeriod> Current { get; set; } = [];
 
         public bool IsConfirmed { get; set; } = true;
 

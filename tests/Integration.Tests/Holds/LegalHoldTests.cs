@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Integration.Tests.Holds;
 
@@ -33,6 +34,50 @@ public sealed class LegalHoldTests
         await Wait.UntilAsync(async () => (await it.TryAsync("hold", "lift", "case", "--yes")).Code == 0, () => "it is not lifted");
         await it.StartHereAsync("core1");
         await it.MetricAsync("core1", all => all.Sum(Evicted) >= 20, "it has evicted nothing");
+    }
+
+    [Fact]
+    public async Task A_tenant_whose_hold_fills_its_archive_is_paused_at_a_shared_edge_and_stops_no_removal()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        var it = rig.It;
+        await it.StartAllHereAsync();
+        await it.ChangeAsync("tenant", "add", "acme", "beta");
+        await it.ChangeAsync("domain", "add", "edge", "hub", "--address", it.Address, "--tenant", "all");
+        it.BeforeStart = config => typeof(InputOptions).GetProperty("Tenant")!.SetValue(SyslogOf(config.Options), "acme");
+        await it.StartHereAsync("hub");
+        await it.RunAsync("hold", "add", "case", "--since", "1d", "--tenant", "acme");
+        await it.RunAsync("hold", "add", "past", "--since", "1d", "--for", "1s", "--tenant", "beta");
+        await Wait.UntilAsync(
+            async () => (await it.TryAsync("hold", "lift", "past", "--tenant", "beta", "--yes")).Code == 0,
+            () => "it is not lifted");
+        await it.ChangeAsync("tenant", "rm", "beta");
+        await SendAsync("before");
+        await FindAsync("before");
+
+        await it.StopHereAsync("core1");
+        it.BeforeStart = config => typeof(ArchiveSettings).GetProperty("LimitBytes")!.SetValue(config.Options.Core!.Archive, 4L);
+        await it.StartHereAsync("core1");
+        await it.MetricAsync("hub", all => all.Sum("massif_tenant_over_quota_total") > 0, "it has not paused the tenant");
+        Assert.Contains("their senders wait: acme", (await it.TryAsync("status")).Output, StringComparison.Ordinal);
+        Assert.Contains("their senders wait: acme", (await it.TryAsync("check")).Output, StringComparison.Ordinal);
+        var sending = SendAsync("after");
+
+        await it.StopHereAsync("core1");
+        it.BeforeStart = _ => { };
+        await it.StartHereAsync("core1");
+        await sending;
+        await FindAsync("after");
+        await FindAsync("before");
+
+        static InputOptions SyslogOf(NodeOptions config) =>
+            EdgeOptions.Of(config).Inputs.Single(input => input.Name == "syslog-tcp");
+
+        Task SendAsync(string marker) => Senders.SendAsync(SyslogOf(it["hub"]).Listens!.Address, Senders.Numbered(marker, 5));
+
+        Task FindAsync(string marker) => Wait.UntilAsync(
+            async () => (await it.TryAsync("search", marker, "--count", "--tenant", "acme")).Output.Trim() == "5",
+            () => $"lines of {marker} are missing");
     }
 
     [Fact]

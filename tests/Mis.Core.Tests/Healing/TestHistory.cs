@@ -59,6 +59,8 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
 
     public string Name => "ledger";
 
+    public TileTree Tree => _reader.Tree;
+
     public static long TimeOf(ulong position) => ((Start - DateTimeOffset.UnixEpoch).Ticks * 100) + ((long)position * Hour) + 123;
 
     /// <summary>Returns a batch that is large, mixed or of one channel, depending on its position.</summary>

@@ -16,19 +16,28 @@ public sealed class TenantHoldTests
 
     private readonly DomainDescription _domain = DomainEdit.WithTenants(new DecisionRig(FeatureLevels.Level4).Domain, [Acme]);
     private readonly ReplicatedState _state;
+    private readonly MemoryLedger _ledger = new();
     private long _second = 1_000_000;
 
-    public TenantHoldTests() => _state = new TestState(_domain).State;
+    public TenantHoldTests() => _state = new TestState(_domain, ledger: _ledger).State;
 
     [Fact]
-    public void A_hold_covers_only_its_tenant_and_what_all_share()
+    public void A_hold_covers_only_the_events_and_ledger_entries_of_its_tenant()
     {
         Assert.Null(Decide("acme", "tom", new(Case)));
         Assert.NotNull(_state.Of("acme")!.Get<AgreedHolds>().Check(null, 0, 1));
         Assert.Null(_state.Get<AgreedHolds>().Check(null, 0, 1));
-        Assert.Equal(Forbidden, Order("default", DecisionKind.Ledger, "operator", "erase: [1]\n"));
+        Assert.Equal(Forbidden, Erase("acme"));
+        Assert.Null(Erase("default"));
+        Assert.Equal(Invalid, Erase("nobody"));
         Assert.Null(Decide("acme", "tom", new(Lift: Case.Name)));
-        Assert.Null(Order("default", DecisionKind.Ledger, "operator", "erase: [1]\n"));
+        Assert.Null(Decide("default", "operator", new(Case)));
+        Assert.Equal(Forbidden, Erase("default"));
+        Assert.Null(Erase("acme"));
+        Assert.Null(Decide("default", "operator", new(Lift: Case.Name)));
+        Assert.Null(Erase("acme"));
+        var erasures = _ledger.Leaves.Where(leaf => leaf.Kind == Massif.Ledger.LeafKind.Erase);
+        Assert.Equal(["1 @default", "1 @acme", "1"], erasures.Select(leaf => string.Join(' ', leaf.Fields)));
     }
 
     [Fact]
@@ -55,6 +64,9 @@ public sealed class TenantHoldTests
         Assert.Null(Decide("default", "operator", new(Lift: "acme/case")));
         Assert.False(holds.Protects("acme"));
     }
+
+    private string? Erase(string tenant) =>
+        Order("default", DecisionKind.Ledger, "operator", $"{new Erasure([1]) { Tenant = tenant }}");
 
     private string? Decide(string tenant, string who, HoldDecision change) => Order(tenant, DecisionKind.Holds, who, change.ToText());
 

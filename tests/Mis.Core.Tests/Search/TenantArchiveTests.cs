@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
@@ -13,6 +14,9 @@ public sealed class TenantArchiveTests : IDisposable
     private readonly FakeReplica _replica = new("core1");
     private ulong _seq;
     private ulong _reported;
+    private long _limitBytes = long.MaxValue;
+    private DomainTenant? _holder;
+    private volatile IReadOnlyList<ushort>? _full;
 
     // A batch has as many events as the number of its tenant, plus one.
     public TenantArchiveTests() => _replica.LieInFeed = part => part with
@@ -115,6 +119,36 @@ public sealed class TenantArchiveTests : IDisposable
         Assert.Equal(5 * Gib, shares.Grant(2, Budget, all));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(200)]
+    public void New_tenants_take_room_from_a_full_core_only_as_they_store_events(int added)
+    {
+        const long Gib = 1024 * 1024 * 1024, Budget = 10 * Gib;
+        var shares = new ArchiveShares();
+        List<ArchiveDemand> all = [new(0, 5 * Gib, null), new(1, Gib, null)];
+        all[0] = all[0] with { Bytes = shares.Grant(0, Budget, all) }; // It grows until its next turn.
+        all.AddRange(Enumerable.Range(2, added).Select(tenant => new ArchiveDemand((ushort)tenant, 0, null)));
+        Assert.All(all.AsEnumerable().Reverse(), one => Assert.True(shares.Grant(one.Tenant, Budget, all) >= one.Bytes));
+
+        all[2] = all[2] with { Bytes = Gib / 100 };
+        Assert.True(shares.Grant(2, Budget, all) >= all[2].Bytes);
+        var ofOthers = shares.Grant(0, Budget, all) + shares.Grant(1, Budget, all);
+        Assert.InRange(ofOthers, Budget - (Gib / 100) - 2, Budget - (Gib / 100));
+    }
+
+    [Fact]
+    public async Task Only_the_tenant_whose_hold_leaves_no_room_is_full_and_it_loses_nothing()
+    {
+        Deliver(DomainTenant.Default, Acme, Beta);
+        await RunAsync([Acme, Beta], _ => Assert.Empty(_full!));
+        (_limitBytes, _holder) = (6, Acme);
+        await RunAsync([Acme, Beta], keeper => Assert.Equal(2, EventsOf(keeper)[1]));
+        Assert.Equal([Acme.Number], _full);
+        _holder = null;
+        await RunAsync([Acme, Beta], _ => Assert.Empty(_full!));
+    }
+
     private static long[] EventsOf(ArchiveKeeper keeper) => [.. keeper.Archives.All.Select(own => own.Archive.Range.Events)];
 
     private string DirectoryOf(DomainTenant tenant) => Path.Combine(_directory, "tenants", tenant.Name);
@@ -129,14 +163,17 @@ public sealed class TenantArchiveTests : IDisposable
     {
         var (end, _) = await _replica.OpenFeed(Contracts.OutputContent.Events).FindAsync(null, default);
         using var stop = new CancellationTokenSource();
-        _reported = 0;
-        var keeper = new ArchiveKeeper(_replica, new(_directory, 36_500, long.MaxValue), TimeProvider.System, NullLogger.Instance)
+        (_reported, _full) = (0, null);
+        var holds = new HoldsResponse([new("case", DateTimeOffset.UnixEpoch, "ann", DateTimeOffset.UnixEpoch, [])], 1);
+        var keeper = new ArchiveKeeper(_replica, new(_directory, 36_500, _limitBytes), TimeProvider.System, NullLogger.Instance)
         {
             Tenants = tenants,
             IsColumnar = true,
             HasSegments = true,
             IsLimiting = () => true,
             IsHeld = (_, _) => Task.FromResult(isHeld),
+            HoldsOf = tenant => tenant == _holder ? new StateHolds(() => holds, () => true) : null,
+            OnFull = (full, _) => Task.FromResult(_full = full),
             OnProgress = (next, _, _) =>
             {
                 Volatile.Write(ref _reported, next);
@@ -146,7 +183,8 @@ public sealed class TenantArchiveTests : IDisposable
         var run = keeper.RunAsync(stop.Token);
         try
         {
-            await Wait.UntilAsync(() => run.IsCompleted || Volatile.Read(ref _reported) >= end);
+            await Wait.UntilAsync(() =>
+                run.IsCompleted || (Volatile.Read(ref _reported) >= end && (tenants.Length == 0 || _full is not null)));
             if (!run.IsCompleted) check(keeper);
         }
         finally

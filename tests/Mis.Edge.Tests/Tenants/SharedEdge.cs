@@ -6,6 +6,9 @@ using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
+using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Source;
 using Massif.Reb.Wire;
 using Massif.Telemetry;
@@ -25,6 +28,7 @@ internal sealed class SharedEdge : IDisposable
     private readonly TestDomain _test = new();
     private readonly HostDisk _disk = new();
     private readonly PairwiseKeys _keys;
+    private uint _envelopes;
 
     /// <summary>Starts the edge. The rate is the quota of t1. The last input is for enrolled agents.</summary>
     public SharedEdge(int tenants = 2, string settings = "", int? rate = null)
@@ -68,6 +72,17 @@ internal sealed class SharedEdge : IDisposable
     public void Step(in EdgeInput input) => Host.Step(input, Now);
 
     public void Ask(int input, long question) => Step(new(EdgeInputKind.Durable, InputNumber: input, Count: question));
+
+    /// <summary>Has a core report which tenants have no room.</summary>
+    public void ReportFull(string core, params ushort[] tenants)
+    {
+        var (index, body) = (TestDomain.Index(core), FullTenantsNotice.Build(tenants));
+        using var keys = new PairwiseKeys(Domain, index, _test.KeysOf(core).Agreement);
+        var address = new EnvelopeAddress(index, 1, ++_envelopes, EnvelopeContent.FullTenants, 0, default);
+        var frame = Envelope.Build(address, [Self], Digest.Of(body), body, keys);
+        Step(new(EdgeInputKind.Bus, HostInput.OfFrame(index, frame)));
+        Pass(0);
+    }
 
     public List<long> Answers()
     {

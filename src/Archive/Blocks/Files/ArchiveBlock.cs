@@ -15,6 +15,7 @@ namespace Massif.Archive.Blocks;
 internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null) : ISegmentSource
 {
     /// <summary>Gets the events that a search must skip; null for none. Its head, index and summary still count them.</summary>
+    /// <remarks>Any value makes a search read single events, which also skips those that its question calls expired.</remarks>
     public ErasedSet? Erased { get; init; }
 
     /// <summary>Gets the length of index and body together.</summary>

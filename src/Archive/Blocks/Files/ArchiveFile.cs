@@ -34,6 +34,9 @@ internal abstract class ArchiveFile(string channel)
     /// <summary>Gets when the replicas ordered its last batch.</summary>
     public long Ordered { get; private set; }
 
+    /// <summary>Gets the earliest time of an event or a block in it. A block that is not packed may have any.</summary>
+    public long Earliest { get; private set; }
+
     /// <summary>Gets the runs of consecutive positions that its blocks cover.</summary>
     public ImmutableList<(ulong First, ulong Last)> Runs { get; private set; } = [];
 
@@ -114,7 +117,8 @@ internal abstract class ArchiveFile(string channel)
     /// <summary>Lists a block at the end.</summary>
     protected void Add(BlockHead head, uint? indexCheck = null)
     {
-        if (Blocks.IsEmpty) First = head.First;
+        if (Blocks.IsEmpty) (First, Earliest) = (head.First, long.MaxValue);
+        Earliest = Math.Min(Earliest, Math.Min(head.Ordered, head.Events > 0 ? head.FirstTime : long.MaxValue));
         var continues = !Blocks.IsEmpty && Last + 1 == head.First;
         Runs = continues ? Runs.SetItem(Runs.Count - 1, (Runs[^1].First, head.Last)) : Runs.Add((head.First, head.Last));
         Blocks = Blocks.Add(new(this, Length, head, indexCheck));

@@ -163,7 +163,10 @@ internal sealed class ColdCore(ColdWorld world, string id, bool isCorrect, Prng 
     public ColdListResponse List(ColdListRequest request)
     {
         var page = Tier.ListWithDamage(request.Channel ?? "", (ulong)request.Last).Take(ColdApi.PageSize);
-        return new([.. page.Select(entry => entry.ToLine())], Tier.Needs(GetUtcNow()));
+        return new([.. page.Select(entry => entry.ToLine())], Tier.Needs(GetUtcNow()))
+        {
+            Unneeded = request.Last == 0 ? ColdPeers.ListUnneeded(Tier, GetUtcNow()) : null,
+        };
     }
 
     /// <summary>Returns its whole catalog, with the marks of damage.</summary>

@@ -18,6 +18,7 @@ internal sealed class ColdSearch(ColdWorld world, ColdCore core) : ISearchTurn
     public static ColdSearch Run(ColdWorld world, ColdCore core)
     {
         var search = new ColdSearch(world, core);
+        world.Checker.CheckHoles(core);
         search.Search(1, core.Archive.Range.Last);
         world.Context.Write(FormattableString.Invariant($"{core.Id} finds {search.Found.Count} events"));
         return search;
@@ -41,6 +42,7 @@ internal sealed class ColdSearch(ColdWorld world, ColdCore core) : ISearchTurn
         var question = new SearchQuestion(Math.Max(first, range.First), last)
         {
             Channels = range.Channels.ToDictionary(channel => channel.Key, channel => Math.Max(first, channel.Value)),
+            Expired = range.Expired,
             Limit = 10_000,
             Turn = this,
         };
@@ -76,7 +78,7 @@ internal sealed class ColdSearch(ColdWorld world, ColdCore core) : ISearchTurn
     private void Compare(SearchQuestion question, List<string> messages)
     {
         var ordered = world.History.Events.Where(one => one.Position >= question.FirstOf(one.Channel) && one.Position <= question.Last)
-            .ToDictionary(one => one.Message);
+            .Where(one => !question.Expired!.Covers(one.Channel, one.Position, one.Position)).ToDictionary(one => one.Message);
         foreach (var message in messages)
         {
             Demand.That(ordered.TryGetValue(message, out var found), "NothingForged", $"{core.Id} returns \"{message}\"");

@@ -118,7 +118,7 @@ public sealed class ColdWorld : IDisposable
         RunSettings settings, Prng prng, Func<string, Prng> fork, Action<string>? lines, bool hasHolds = false)
     {
         using var world = new ColdWorld(settings, prng, fork, lines);
-        if (hasHolds) world.Holds = new(world, fork("holds"));
+        if (hasHolds) world.Holds = new(world, fork("holds"), fork("ends of holds"));
         var trace = world.Context.Trace;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");

@@ -6,6 +6,8 @@ namespace Massif.Simulation;
 internal sealed class KeepingChecker(ColdWorld world)
 {
     private readonly Dictionary<string, DateTimeOffset> _expiredBefore = new() { [""] = default, [ColdPlan.Payments] = default };
+    private readonly Dictionary<(string Channel, DateTimeOffset Since), DateTimeOffset> _expiredAfterHolds = [];
+    private readonly Dictionary<string, List<HeldPeriod>> _holds = []; // Of each channel, at the last note of expiry.
 
     /// <summary>Gets the number of events that were within their retention, summed over all checks of searches.</summary>
     public long CheckedEvents { get; private set; }
@@ -16,19 +18,27 @@ internal sealed class KeepingChecker(ColdWorld world)
         foreach (var (channel, before) in _expiredBefore.ToList())
         {
             var cutoff = world.Context.Time.AddDays(-world.Operator.Retention.DaysOf(channel));
-            if (world.Holds?.SinceOf(channel) is { } held && held < cutoff) cutoff = held;
-            if (cutoff > before) _expiredBefore[channel] = cutoff;
+            var holds = _holds[channel] = world.Holds?.Of(channel) ?? [];
+            if (LastExpiredAfter(DateTimeOffset.MinValue) is var last && last > before) _expiredBefore[channel] = last;
+            foreach (var end in holds.Select(hold => hold.Until).OfType<DateTimeOffset>())
+            {
+                if (LastExpiredAfter(end) > _expiredAfterHolds.GetValueOrDefault((channel, end)))
+                    _expiredAfterHolds[(channel, end)] = LastExpiredAfter(end);
+            }
+
+            DateTimeOffset LastExpiredAfter(DateTimeOffset time) =>
+                holds.Where(hold => !(hold.Until <= time)).Select(hold => hold.Since).Append(cutoff).Min();
         }
     }
 
-    public bool HasExpired(ColdObject entry) => ColdObject.TimeOf(entry.Ordered) <= _expiredBefore[entry.Channel];
+    public bool HasExpired(ColdObject entry) => HasExpired(entry.Channel, ColdObject.TimeOf(entry.Ordered));
 
     /// <summary>A correct core deletes nothing that is within its retention, or that any correct core lists.</summary>
     public void CheckDeletion(string core, string name, StoredVersion version)
     {
         if (!world.Store.IsGenuine(name, version) || ColdObject.ParseName(name) is not var (tag, end)) return;
         var channel = _expiredBefore.Keys.Single(one => ColdObject.TagOf(one) == tag);
-        Demand.That(end.AddSeconds(-1) <= _expiredBefore[channel], "ObjectKept", $"{core} deletes {name} within its retention");
+        Demand.That(HasExpired(channel, end.AddSeconds(-1)), "ObjectKept", $"{core} deletes {name} within its retention");
         var user = world.CorrectCores.FirstOrDefault(
             other => other.View.Cold.Find(channel, 0, long.MaxValue).Any(entry => entry.Name == name && entry.Version == version.Id));
         Demand.That(user is null, "ObjectKept", $"{core} deletes {name}, which {user?.Id} still lists");
@@ -42,7 +52,7 @@ internal sealed class KeepingChecker(ColdWorld world)
         {
             var channel = block.File.Channel;
             var ordered = ColdObject.TimeOf(block.Head.Ordered);
-            if (ordered <= _expiredBefore[channel]) continue;
+            if (HasExpired(channel, ordered)) continue;
             var entry = core.View.Cold.Find(channel, block.Head.First, block.Head.Last).FirstOrDefault();
             Demand.That(
                 entry is not null && world.Store.IsIntact(entry), "CopyKept",
@@ -52,9 +62,18 @@ internal sealed class KeepingChecker(ColdWorld world)
             // By a wrong clock the retention is over. The scrub of any core sets the lock later.
             if (!world.Plan.HasLocks || core.ClockError != TimeSpan.Zero) continue;
             var until = ordered.AddDays(world.Operator.Retention.DaysOf(channel));
-            if (world.Holds is not null && until <= world.Context.Time) continue; // A hold sets no lock, which nobody could lift.
+            // A hold sets no lock, which nobody could lift.
+            if (until <= world.Context.Time && IsHeld(channel, ordered)) continue;
             Demand.That(world.Store.Find(entry.Name, entry.Version)!.LockedUntil >= until, "Locked", $"{core.Id} relies on {entry.Name}");
         }
+    }
+
+    /// <summary>A core calls only those positions expired whose events are beyond their retention, and not held.</summary>
+    public void CheckHoles(ColdCore core)
+    {
+        var holes = core.Archive.Range.Expired;
+        var due = world.History.Events.FirstOrDefault(one => holes.Covers(one.Channel, one.Position, one.Position) && IsDue(one));
+        Demand.That(due is null, "HoleHasExpired", $"{core.Id} calls {due} expired");
     }
 
     /// <summary>Each event is found by f + 1 correct cores, unless it is written off or the others report a loss of the store.</summary>
@@ -101,7 +120,13 @@ internal sealed class KeepingChecker(ColdWorld world)
         Demand.That(left is null, "ExpiredDeleted", $"{left} stays in the store forever");
     }
 
-    private bool IsDue(OrderedEvent one) => one.Time > _expiredBefore[one.Channel];
+    private bool HasExpired(string channel, DateTimeOffset time) => time <= _expiredBefore[channel]
+        || _expiredAfterHolds.Any(period => period.Key.Channel == channel && time >= period.Key.Since && time <= period.Value);
+
+    private bool IsHeld(string channel, DateTimeOffset time) =>
+        _holds.GetValueOrDefault(channel, []).Exists(hold => time >= hold.Since && !(time >= hold.Until));
+
+    private bool IsDue(OrderedEvent one) => !HasExpired(one.Channel, one.Time);
 
     private bool IsDue(ColdObject entry) => world.Uploads.EventsIn(entry).TrueForAll(IsDue);
 

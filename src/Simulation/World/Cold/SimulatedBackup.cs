@@ -69,6 +69,7 @@ internal sealed class SimulatedBackup
 
             var span = new ArchiveSpan(channels, (below?.Last ?? 0) + 1, last);
             var copy = fetcher.Fetch(span, CancellationToken.None);
+            if (fetcher.ExpiredFrom is { } expired) copy = new(expired, []) { IsExpired = true };
             if (copy is not null) _copies.Add((span with { First = copy.First }, copy));
             last = (copy?.First ?? last) - 1;
         }
