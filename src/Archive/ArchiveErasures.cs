@@ -74,6 +74,28 @@ public sealed class ArchiveErasures : IFileHost
         if (_given != (erased, from) && Known.Set(erased.Between(from, ulong.MaxValue))) _cache.Clear();
         _given = (erased, from);
         Known.SaveSet();
+        if (!Known.Withheld.IsEmpty && erased.Includes(Known.Withheld)) Known.Withhold(ErasedSet.Empty);
+    }
+
+    /// <summary>Hides events from searches before a restore uploads them, until their erasure has been repeated.</summary>
+    /// <remarks>It ignores the positions at which the archive has events, because only a decision may hide those.</remarks>
+    /// <exception cref="IOException">The archive cannot be read or written.</exception>
+    public void Withhold(ErasedSet events)
+    {
+        ArgumentNullException.ThrowIfNull(events);
+        using var scope = _setting.EnterScope();
+        var view = _archive.View;
+        var missing = events.Events.GroupBy(one => one.Position).Where(batch => view.Read(batch.Key).Count == 0);
+        Known.Withhold(Known.Withheld.Union(ErasedSet.Of(missing.SelectMany(batch => batch))));
+        _cache.Clear();
+    }
+
+    /// <summary>Computes <see cref="FirstNeeded"/> again, and returns it. It falls if the retention has grown.</summary>
+    public ulong UpdateFirstNeeded()
+    {
+        var first = _archive.Locked(FindFirstNeeded);
+        Volatile.Write(ref _firstNeeded, first);
+        return first;
     }
 
     /// <summary>Rewrites at most one file. Returns whether there may be more. Errors go to <see cref="FindRemains"/>.</summary>
@@ -139,7 +161,12 @@ public sealed class ArchiveErasures : IFileHost
     });
 
     /// <summary>Forgets the erasures behind a position, because a recovery gives those positions to other events.</summary>
-    internal void Rewind(ulong position) => Set(Current.Between(0, position));
+    internal void Rewind(ulong position)
+    {
+        using var scope = _setting.EnterScope();
+        Set(Current.Between(0, position));
+        if (Known.Withheld.Overlaps(position + 1, ulong.MaxValue)) Known.Withhold(Known.Withheld.Between(0, position));
+    }
 
     /// <summary>Closes the files that have been replaced.</summary>
     internal void Close()
@@ -164,7 +191,7 @@ public sealed class ArchiveErasures : IFileHost
     /// <summary>Does what is left when no file is due.</summary>
     private void Finish(ErasedSet erased)
     {
-        Volatile.Write(ref _firstNeeded, _archive.Locked(FindFirstNeeded));
+        UpdateFirstNeeded();
         if (_tidied != erased) Change(() => CutUnlisted(erased));
         else if (_awaitsMembers) _unswept = _archive.Locked(() => _offloader?.FindUnswept() ?? []);
 

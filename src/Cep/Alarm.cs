@@ -39,8 +39,8 @@ public sealed class Alarm
         Description = rule.Description.Trim();
     }
 
-    private Alarm(Alarm other)
-        : this(other._keyFields, other._key)
+    private Alarm(Alarm other, byte[]? key = null)
+        : this(other._keyFields, key ?? other._key)
     {
         (Id, Revision, RuleId, RuleVersion, Title, Severity) =
             (other.Id, other.Revision, other.RuleId, other.RuleVersion, other.Title, other.Severity);
@@ -194,15 +194,20 @@ public sealed class Alarm
     public Alarm MovedTo(AlarmId incident, ImmutableArray<EntityLink> links) =>
         new(this) { Incident = incident, Links = links, Moves = Moves + 1 };
 
-    /// <summary>Returns this revision without erased events, and without what it has taken from single events.</summary>
-    public Alarm Without(Func<EventId, bool> isErased) => new(this)
+    /// <summary>Returns this revision without erased events, and without any value that they may have supplied.</summary>
+    /// <param name="isErased">Returns whether an event is erased.</param>
+    /// <param name="keepsAddresses">Whether the IP addresses in the key stay, because each of its events has them.</param>
+    public Alarm Without(Func<EventId, bool> isErased, bool keepsAddresses) => new(this, BlankKey(keepsAddresses))
     {
         Events = [.. Events.Where(id => !isErased(id))],
         Target = null,
         Related = [],
         Links = [],
-        Moves = Moves + 1,
     };
+
+    /// <summary>Returns this revision without the entities that it has from events that it does not list.</summary>
+    public Alarm WithoutInherited() =>
+        Revision == 1 ? new(this) { Links = [] } : new(this) { Target = null, Related = [], Links = [] };
 
     /// <summary>Returns this revision with the techniques and the author of its rule, for readers that do not know the rules.</summary>
     public Alarm WithAttack(RuleSet rules)
@@ -365,6 +370,19 @@ public sealed class Alarm
         }
 
         return [];
+    }
+
+    private byte[] BlankKey(bool keepsAddresses)
+    {
+        var key = new List<byte>();
+        foreach (var field in _keyFields)
+        {
+            var value = keepsAddresses && field.EndsWith(".ip", StringComparison.Ordinal) ? KeyValue(field) : [];
+            key.Add((byte)value.Length);
+            key.AddRange(value);
+        }
+
+        return [.. key];
     }
 
     private static Alarm Of(

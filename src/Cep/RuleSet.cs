@@ -97,6 +97,9 @@ public sealed class RuleSet
     /// <summary>Returns the rule with an ID; null if there is none.</summary>
     public Rule? Find(string id) => LazyInitializer.EnsureInitialized(ref _byId, IndexById).GetValueOrDefault(id);
 
+    /// <summary>Returns whether each event of a rule's alarms has their key. A search can take it from a single one.</summary>
+    public bool IsKeyedByEachEvent(string id) => Find(id) is { Search: null, CountsAlarms: false };
+
     /// <summary>Returns some rules with all those whose alarms they count, directly or not, in the order of evaluation.</summary>
     /// <param name="wanted">Rules of this set.</param>
     /// <param name="others">Where to look for counted rules that this set lacks; the first one with an ID is used.</param>

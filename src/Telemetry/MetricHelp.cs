@@ -299,6 +299,8 @@ public static class MetricHelp
         new("Outputs",
         [
             new("massif_output_lag_events", Core, ["output"], "Events that an output has not written yet."),
+            new("massif_output_skipped_total", Core, ["output", "reason"],
+                "Events and alarms that this core has left out of an output: erased."),
             new("massif_output_records_total", Gateway, ["output"], "Records written since the output was created, across restarts."),
             new("massif_output_refused_records", Gateway, ["output"],
                 "Records that the destination rejected permanently and that have not been retried."),

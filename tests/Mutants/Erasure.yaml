@@ -94,15 +94,15 @@
 - name: An alarm keeps its erased events
   patches:
     - file: src/Replicated/Erasures/QuoteEraser.cs
-      find: 'listsErased ? one.Without(IsErased)'
-      replace: 'listsErased ? one'
+      find: 'one.Without(IsErased, keepsAddresses)'
+      replace: 'one.Without(_ => false, keepsAddresses)'
   test: AgreedErasureTests.An_alarm_loses_its_erased_events_and_is_deleted_with_the_last
 
 - name: The rules keep erased events
   patches:
     - file: src/Replicated/Erasures/QuoteEraser.cs
-      find: 'Erase(IsErased, _deleted)'
-      replace: 'Erase(_ => false, _deleted)'
+      find: '_correlation.Erase(IsErased,'
+      replace: '_correlation.Erase(_ => false,'
   test: AgreedErasureTests.The_rules_forget_erased_events
 
 - name: A redaction vouches for a corrupt copy
@@ -125,3 +125,17 @@
       find: 'Salt = seed.AsMemory(0, Body.SaltLength)'
       replace: 'Salt = current.Salt[..Math.Min(seed.Length, Body.SaltLength)]'
   test: AgreedErasureTests.The_remaining_events_get_a_new_salt_and_digest_with_each_erasure
+
+- name: A redaction is forgotten before it is done
+  patches:
+    - file: src/Mis.Core/Erasures/RedactionExpiry.cs
+      find: 'redaction.Leaf <= done'
+      replace: 'redaction.Leaf <= done + 1'
+  test: AgreedErasureTests.A_redaction_leaves_the_lookup_once_it_is_done_and_its_batch_has_expired
+
+- name: A redaction is forgotten while the archive has its batch
+  patches:
+    - file: src/Mis.Core/Erasures/RedactionExpiry.cs
+      find: 'redaction.Position < FirstNeededOf'
+      replace: 'redaction.Position <= FirstNeededOf'
+  test: AgreedErasureTests.A_redaction_leaves_the_lookup_once_it_is_done_and_its_batch_has_expired

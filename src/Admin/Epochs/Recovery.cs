@@ -12,7 +12,11 @@ namespace Massif.Admin;
 /// <param name="Without">Cores that answer and are compromised: they get new keys too.</param>
 /// <param name="State">The core whose state is used although the cores do not have the same; null for none.</param>
 /// <param name="Yes">Whether not to ask.</param>
-internal sealed record RecoveryOptions(IReadOnlyCollection<string> Lost, IReadOnlyCollection<string> Without, string? State, bool Yes);
+internal sealed record RecoveryOptions(IReadOnlyCollection<string> Lost, IReadOnlyCollection<string> Without, string? State, bool Yes)
+{
+    /// <summary>Gets what is called with the chosen state, before anything is changed.</summary>
+    public Action<ReadOnlyMemory<byte>> OnState { get; init; } = static _ => { };
+}
 
 /// <summary>Restarts a domain whose cores cannot agree any more, because more than f of them lost their votes (T13).</summary>
 /// <remarks>
@@ -46,6 +50,7 @@ internal static class Recovery
         if (chosen is null) throw Failure.NotDone(options.State is null ? states.Choices() : [unread]);
 
         session.Say($"The state of {CoreStates.Names(chosen)} is used.");
+        options.OnState(chosen.Bytes);
         return await RestartAsync(session, client, states, chosen, options, cancel);
     }
 

@@ -70,7 +70,24 @@ internal static class ErasureOperations
         }
 
         var made = (await context.AwaitHiddenAsync(cancel)).Erasures.Where(one => entries.Contains(one.Entry)).ToList();
-        if (made.Find(one => one.Refused > 0) is not { } refused) return made;
+        RequireNoRefusal(made);
+        return made;
+    }
+
+    /// <summary>Waits until the cores hide the events of an erasure that was submitted as a proposal, and returns it.</summary>
+    public static async Task<ErasureRecord> AwaitErasureAsync(
+        this OperationContext context, EventErasure request, CancellationToken cancel)
+    {
+        await AwaitAsync(context, now => now.Erasures.Any(IsIt), cancel);
+        return (await context.AwaitHiddenAsync(cancel)).Erasures.Last(IsIt);
+
+        bool IsIt(ErasureRecord one) => (one.Reason, one.Events) == (request.Reason, request.Events);
+    }
+
+    /// <summary>Fails if the cores have refused any event of some erasures.</summary>
+    public static void RequireNoRefusal(List<ErasureRecord> made)
+    {
+        if (made.Find(one => one.Refused > 0) is not { } refused) return;
         var counts = FormattableString.Invariant(
             $"erased: {made.Sum(one => one.Events - one.Refused)}, refused: {made.Sum(one => one.Refused)}");
         throw Failure.NotDone($"The cores refused some events ({counts}): {refused.Refusal}");

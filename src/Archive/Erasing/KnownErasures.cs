@@ -9,17 +9,17 @@ namespace Massif.Archive;
 /// <summary>The erasures that an archive knows, and the blocks and objects that are free of them. Thread-safe.</summary>
 /// <remarks>
 /// Whatever covers an erased position is suspect until it has been examined, however it got into the archive. Its mark names the
-/// erased events at its positions, so a further erasure there makes it suspect again. Both files begin with the CRC-32C of the
+/// erased events at its positions, so a further erasure there makes it suspect again. The files begin with the CRC-32C of the
 /// rest. A damaged one is ignored, because the ledger has the erasures and the blocks can be examined again.
 /// </remarks>
 internal sealed class KnownErasures
 {
-    private const string SetFile = "erased", MarksFile = "erased-clean";
+    private const string SetFile = "erased", MarksFile = "erased-clean", WithheldFile = "erased-later";
 
     private readonly string _directory;
     private readonly ConcurrentDictionary<ulong, Mark> _marks = new(concurrencyLevel: 1, capacity: 0);
     private readonly Lock _saving = new();
-    private volatile ErasedSet _current;
+    private volatile ErasedSet _current, _hidden; // The second also has the withheld events.
     private volatile bool _hasUnsavedSet, _hasUnsavedMarks;
 
     /// <summary>Reads the files of an archive, if it has them.</summary>
@@ -28,24 +28,41 @@ internal sealed class KnownErasures
     {
         _directory = directory;
         _current = ErasedSet.Decode(Load(SetFile));
+        Withheld = ErasedSet.Decode(Load(WithheldFile));
+        _hidden = _current.Union(Withheld);
         foreach (var mark in MemoryMarshal.Cast<byte, Mark>(Load(MarksFile))) _marks[mark.Key] = mark;
     }
 
     /// <summary>Gets the erased events.</summary>
     public ErasedSet Current => _current;
 
-    /// <summary>Replaces them, and returns whether they differ from the previous ones.</summary>
+    /// <summary>Gets the events that only searches leave out, because their erasure is yet to be repeated.</summary>
+    public ErasedSet Withheld { get; private set; }
+
+    /// <summary>Replaces the withheld events, and stores them.</summary>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public void Withhold(ErasedSet withheld)
+    {
+        using var scope = _saving.EnterScope();
+        Directory.CreateDirectory(_directory);
+        Write(WithheldFile, withheld.Bytes);
+        Withheld = withheld;
+        _hidden = _current.Union(withheld);
+    }
+
+    /// <summary>Replaces the erased events, and returns whether they differ from the previous ones.</summary>
     public bool Set(ErasedSet erased)
     {
         if (erased.Bytes.SequenceEqual(_current.Bytes)) return false;
         _current = erased;
+        _hidden = erased.Union(Withheld);
         _hasUnsavedSet = _hasUnsavedMarks = true;
         return true;
     }
 
     /// <summary>Returns a block as searches must read it.</summary>
     public ArchiveBlock Hide(ArchiveBlock block) =>
-        _current is var erased && MayHave(erased, block) ? block with { Erased = erased } : block;
+        _hidden is var erased && MayHave(erased, block) ? block with { Erased = erased } : block;
 
     public bool MayHave(ErasedSet erased, ArchiveBlock block) => block.Head is { Events: > 0 } head
         && erased.Overlaps(head.First, head.Last) && MayHave(erased, IndexedBlock.KeyOf(head), head.First, head.Last);

@@ -20,6 +20,7 @@ internal sealed class SavedErasures(string home)
     /// <summary>Records the redactions of a running domain that the directory lacks. A failure is only a warning.</summary>
     public static Task TryUpdateAsync(DomainSession session, CancellationToken cancel) => TryAsync(session, async () =>
     {
+        if (session.FindOperator() is not { Tenant: null }) return; // A tenant's key can neither read the ledger nor restore.
         var ledger = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
         await new SavedErasures(session.Home).AddAsync(reader, await Redactions.ReadAllAsync(reader, cancel), cancel);

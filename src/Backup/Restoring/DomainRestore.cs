@@ -89,9 +89,12 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         var plan = newer.PlanFor(backup.Manifest);
         var ofTenants = session.Domain.PresentTenants().Skip(1)
             .ToDictionary(tenant => tenant.Name, tenant => newer.PlanFor(backup.Manifest, tenant.Name));
-        var upload = new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements, Tenants = ofTenants };
-        var hasEvents = await upload.RunAsync(cancel);
-        var isErased = await new ErasureReplay(session, backup.Manifest, plan.LastPosition).RunAsync(cancel);
+        var manifest = backup.Manifest;
+        var state = new ResumedState(manifest.Point, manifest.Attestation.Time, plan.LastPosition, manifest.Redactions);
+        var later = new LaterDecisions(session, state);
+        var hasEvents = await UploadAsync(later);
+        var isErased = await later.FinishAsync(cancel);
+        if (later.HasLateHolds) hasEvents = await UploadAsync(null); // The cores may have refused held events as expired.
         if (hasEvents && isErased) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
 
@@ -104,6 +107,10 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         if (!backup.State.Fleet.Roster.Agents.IsEmpty)
             session.Show("Enrolled agents cannot verify a restore. Join each with a new token: massif agent invite");
         return isWhole;
+
+        Task<bool> UploadAsync(LaterDecisions? first) =>
+            new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements, Tenants = ofTenants, Later = first }
+                .RunAsync(cancel);
     }
 
     private async Task BeginAsync(CancellationToken cancel)
@@ -136,6 +143,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             if (!options.Force) await RequireRetentionAsync(next, made, newer.LaterArchive ?? present.Archive, cancel);
             ListKeys(next);
             foreach (var line in erasures.Lines) session.Show(line);
+            foreach (var (tenant, hold) in new SavedHolds(session).Read(backup.Manifest.Attestation.Time))
+                session.Show($"The restore adds the later hold {hold.Name} of {tenant} again.");
             foreach (var line in newer.DescribeLeftOut(backup.Manifest).SkipLast(1)) session.Say(line);
             session.StopIfDryRun(DomainDifference.Between(present, next).Prepend($"restore the domain from {options.Directory}"));
             foreach (var note in erasures.Notes) new SavedErasures(session.Home).Add(note);

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
@@ -8,36 +10,69 @@ using Massif.Mis.Core.Healing;
 
 namespace Massif.Backup;
 
-/// <summary>Repeats in a restored domain the later erasures that its ledger lacks.</summary>
+/// <summary>Repeats in a restored or recovered domain the later erasures that its ledger lacks.</summary>
 /// <param name="session">The domain, whose directory has recorded them.</param>
-/// <param name="manifest">The backup.</param>
-/// <param name="lastPosition">The last position that was restored. The domain gives the later ones to other events.</param>
-internal sealed class ErasureReplay(DomainSession session, Manifest manifest, ulong lastPosition)
+/// <param name="state">The state with which it has begun.</param>
+internal sealed class ErasureReplay(DomainSession session, ResumedState state)
 {
-    private const string Reason = "Repeated after the restore of an earlier backup";
+    private const string Reason = "Repeated after a restore or recovery";
     private const long Second = 1_000_000_000;
 
+    // A redaction has the agreed time of its batch. The events can have arrived earlier, if an edge had to spool them.
+    private static readonly long MaxSpoolNanoseconds = TimeSpan.FromDays(7).Ticks * TimeSpan.NanosecondsPerTick;
+
+    private readonly Dictionary<string, List<ErasedEvents>> _due = []; // By tenant.
     private int _unmatched;
 
-    /// <summary>Erases the events, and waits until they are hidden. Returns false if searches may still find some.</summary>
+    /// <summary>Finds the events that the ledger has not erased. The cores need not have them yet.</summary>
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
-    public async Task<bool> RunAsync(CancellationToken cancel)
+    public async Task FindDueAsync(CancellationToken cancel)
     {
-        var notes = new SavedErasures(session.Home).Read(manifest.Attestation.Time);
-        if (notes.Count == 0) return true;
-        var isDone = true;
+        var notes = new SavedErasures(session.Home).Read(state.Time);
+        if (notes.Count == 0) return;
         foreach (var own in (await FindDueAsync(notes, cancel)).GroupBy(one => one.Tenant, one => one.Events))
         {
             // A tenant that is newer than the backup has no events.
             if (session.Domain.TenantAt((ushort)own.Key) is not { IsRemoved: false } tenant) continue;
             var batches = own.GroupBy(one => (one.Position, one.Channel))
                 .Select(alike => alike.First() with { Indexes = [.. alike.SelectMany(one => one.Indexes).Distinct().Order()] });
-            isDone &= await TryEraseAsync(tenant.Name, [.. batches], cancel);
+            _due[tenant.Name] = [.. batches];
+        }
+    }
+
+    /// <summary>Returns whether a hold might refuse the erasure of those events.</summary>
+    public bool IsCoveredBy(SavedHold saved) => _due.TryGetValue(saved.Tenant, out var batches) && batches.Exists(batch =>
+    {
+        var last = (batch.Second + 1) * Second;
+        return saved.Hold.Covers(ErasedEvents.ChannelOnHold(batch.Channel), last - MaxSpoolNanoseconds, last);
+    });
+
+    /// <summary>Has the cores hide those events from searches before they get them.</summary>
+    /// <exception cref="BackupException">Too few cores do.</exception>
+    public async Task WithholdAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
+    {
+        foreach (var (tenant, batches) in _due)
+        {
+            var own = new BackupClient(tenant == DomainTenant.DefaultName ? client : client.In(tenant));
+            foreach (var part in EventErasure.Split(Reason, batches))
+                await cores.EachAsync((core, end) => PostAsync(own, core, part, end), cancel);
         }
 
+        static async Task<BackupResponse?> PostAsync(BackupClient own, string core, EventErasure part, CancellationToken end)
+        {
+            var response = await own.PostAsync(core, BackupApi.RestoreErased.Path, Encoding.UTF8.GetBytes(part.ToText()), end);
+            return response is { Bytes: null, Status: not HttpStatusCode.NotFound } ? response : null; // It may keep no archive.
+        }
+    }
+
+    /// <summary>Erases those events, and waits until they are hidden. Returns false if some are not erased.</summary>
+    public async Task<bool> RunAsync(CancellationToken cancel)
+    {
+        var isDone = true;
+        foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
         if (_unmatched == 0) return isDone;
         session.Say($"WARNING: {BackupSummary.Count(_unmatched, "event was", "events were")} erased after another restore or "
-            + "recovery, and no seal shows whether this backup has them. Search for them, and erase them again.");
+            + "recovery, and no seal shows whether the domain has them. Search for them, and erase them again.");
         return isDone;
     }
 
@@ -52,15 +87,15 @@ internal sealed class ErasureReplay(DomainSession session, Manifest manifest, ul
         using var client = session.Connect();
         var ledger = new LedgerClient(client, session.Domain);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
-        var (done, _) = await RedactionMark.ReadAsync(reader, manifest.Redactions, reader.Tree.Head.Size, cancel);
+        var (done, _) = await RedactionMark.ReadAsync(reader, state.Redactions, reader.Tree.Head.Size, cancel);
         var due = new List<(int, ErasedEvents)>();
         foreach (var note in notes)
         {
-            foreach (var one in note.Redactions.Where(one => one.Position <= lastPosition))
+            foreach (var one in note.Redactions.Where(one => one.Position <= state.LastPosition))
             {
                 var indexes = one.Indexes.Except(done.At(one.Position).SelectMany(earlier => earlier.Indexes)).ToList();
                 if (indexes.Count == 0) continue;
-                if (note.Origin != manifest.Point.Origin && !await IsSameBatchAsync(reader, one, cancel)) continue;
+                if (note.Origin != state.Point.Origin && !await IsSameBatchAsync(reader, one, cancel)) continue;
                 var second = one.Batch?.Time / Second ?? note.Time.ToUnixTimeSeconds();
                 due.Add((note.Tenant, new(one.Position, one.Channel, second, [.. indexes])));
             }
@@ -76,8 +111,8 @@ internal sealed class ErasureReplay(DomainSession session, Manifest manifest, ul
             return (batch.Batch, batch.Time) == (restored.Batch, restored.Time);
 
         // A batch that was ordered after the backup is not in it.
-        var isLater = erased.Batch?.Time / Second > manifest.Attestation.Time.ToUnixTimeSeconds();
-        if (!isLater || erased.Position > (ulong)manifest.Point.Position) _unmatched += erased.Indexes.Length;
+        var isLater = erased.Batch?.Time / Second > state.Time.ToUnixTimeSeconds();
+        if (!isLater || erased.Position > (ulong)state.Point.Position) _unmatched += erased.Indexes.Length;
         return false;
     }
 
@@ -94,7 +129,7 @@ internal sealed class ErasureReplay(DomainSession session, Manifest manifest, ul
         catch (OperationException failure)
         {
             foreach (var line in failure.Lines) session.Say(line);
-            session.Say($"The restore has brought back {events} that had been erased. Resolve that, and run this command again.");
+            session.Say($"The domain still has {events} that had been erased. Resolve that, and run this command again.");
             return false;
         }
     }

@@ -33,12 +33,17 @@ internal sealed record PendingRestore(uint Epoch, string State, string Directory
     public void Write(DomainSession session) => AtomicFile.Write(PathIn(session), ApiJson.Write(this));
 
     /// <summary>Returns whether the domain has begun the epoch of this restore.</summary>
-    public async Task<bool> HasBegunAsync(DomainSession session, CancellationToken cancel)
+    public Task<bool> HasBegunAsync(DomainSession session, CancellationToken cancel) =>
+        HasBegunAsync(session, Epoch, State, cancel);
+
+    /// <summary>Returns whether the epoch after one has begun with a state.</summary>
+    public static async Task<bool> HasBegunAsync(DomainSession session, uint epoch, string state, CancellationToken cancel)
     {
-        if (session.Domain.Epoch <= Epoch + 1) return session.Domain.Epoch > Epoch && session.Domain.RestartState?.ToString() == State;
+        if (session.Domain.Epoch <= epoch + 1)
+            return session.Domain.Epoch > epoch && session.Domain.RestartState?.ToString() == state;
         using var client = session.Connect();
-        return await client.GetDescriptionAfterAsync(Epoch, cancel) is { } text
-            && DomainDescription.Parse(text).Domain?.RestartState?.ToString() == State;
+        return await client.GetDescriptionAfterAsync(epoch, cancel) is { } text
+            && DomainDescription.Parse(text).Domain?.RestartState?.ToString() == state;
     }
 
     private static string PathIn(DomainSession session) => Path.Combine(session.Home, "restore.pending");

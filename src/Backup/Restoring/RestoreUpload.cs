@@ -22,6 +22,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
     /// <summary>Gets the newer objects of each tenant except the default one.</summary>
     public Dictionary<string, RestorePlan> Tenants { get; init; } = [];
 
+    /// <summary>Gets what must be in effect before the cores get any events; null if it already is.</summary>
+    public LaterDecisions? Later { get; init; }
+
     private Manifest Manifest => backup.Manifest;
 
     /// <summary>Uploads the backup. Returns false if the cores lack events that are within their days of retention.</summary>
@@ -35,6 +38,12 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
         session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
+        if (Later is not null)
+        {
+            await Later.BeginAsync(cancel);
+            await Later.WithholdAsync(cores, client, cancel);
+        }
+
         var cold = new ColdRestore(session, backup, options, newer, Replacements ?? []);
         var ofTenants = Tenants.Where(tenant => tenant.Value.Objects.Count > 0)
             .Select(tenant => new ColdRestore(session, backup, options, tenant.Value, []) { Tenant = tenant.Key }).ToList();

@@ -232,12 +232,14 @@ public sealed class CorrelationEngine
     /// <param name="withReplayed">Whether those of replayed events go too, whose times say nothing about what may follow.</param>
     public void Expire(long until, bool withReplayed) => _state = StateExpiry.Run(_state, _rules, _limits, until, withReplayed);
 
-    /// <summary>Forgets erased events, given the alarms that their erasure has deleted and those that are stored.</summary>
-    public void Erase(
-        Func<EventId, bool> isErased, IReadOnlySet<AlarmId> deleted, Func<AlarmId, bool> isStored, ICorrelationOutput output)
+    /// <summary>Forgets erased events. Returns the alarms that had some for their next revision.</summary>
+    /// <param name="isErased">Returns whether an event is erased.</param>
+    /// <param name="unkeyed">The alarms that the erasure has deleted, or whose keys it has shortened.</param>
+    /// <param name="output">Receives the alarms.</param>
+    public IReadOnlyList<AlarmId> Erase(Func<EventId, bool> isErased, IReadOnlySet<AlarmId> unkeyed, ICorrelationOutput output)
     {
         AdoptRules(output);
-        new StateEraser(_state, isErased).Run(deleted, isStored);
+        return new StateEraser(_state, isErased).Run(unkeyed);
     }
 
     /// <summary>Gets how many keys were removed because there was no room. Attacks may be missed then.</summary>

@@ -7,21 +7,24 @@ namespace Massif.Cep;
 /// <param name="isErased">Returns whether an event is erased.</param>
 internal sealed class StateEraser(EngineState state, Func<EventId, bool> isErased)
 {
-    /// <param name="deleted">The stored alarms that this erasure has deleted.</param>
-    /// <param name="isStored">Returns whether an alarm is stored. One that an exception holds back is not.</param>
-    public void Run(IReadOnlySet<AlarmId> deleted, Func<AlarmId, bool> isStored)
+    /// <summary>Returns the open alarms that had erased events which no revision lists yet.</summary>
+    /// <param name="unkeyed">The stored alarms that this erasure has deleted, or whose keys it has shortened.</param>
+    public List<AlarmId> Run(IReadOnlySet<AlarmId> unkeyed)
     {
         var edges = new StreamEdges(state.Streams);
+        var changed = new List<AlarmId>();
         foreach (var table in state.Tables) table.Erase(IsErased, edges);
         foreach (var open in state.Open.All.ToList())
         {
-            open.Events.RemoveAll(IsErased);
+            var hadErased = open.Events.RemoveAll(IsErased) > 0;
+            if (hadErased) changed.Add(open.Id);
             // Its next revision would bring the key back. Events that remain have the same key, and may do that.
-            var isGone = deleted.Contains(open.Id) || (IsErased(open.Latest) && !isStored(open.Id));
-            if (isGone && open.Events.Count == 0) state.Open.Remove(open);
+            var isTouched = hadErased || unkeyed.Contains(open.Id) || IsErased(open.Latest);
+            if (isTouched && open.Events.Count == 0) state.Open.Remove(open);
         }
 
         state.Instances.Erase(isErased);
+        return changed;
     }
 
     private bool IsErased(Occurrence item)

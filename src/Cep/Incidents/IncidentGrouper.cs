@@ -166,7 +166,9 @@ public sealed class IncidentGrouper
         var live = _live.RemoveAll(link =>
             byOrigin[(link.Edge, link.Channel)].Any(period => period.Contains(link.First) || period.Contains(link.Last)));
         var replayed = _replayed.RemoveAll(link => byOrigin.Contains((link.Edge, link.Channel)));
-        return live.Concat(replayed).Select(link => (link.Name, $"{link.Address}")).ToHashSet();
+        List<SeenLink> removed = [.. live, .. replayed];
+        DropTies([.. removed.SelectMany(link => new[] { link.Entity.Key, $"a{link.Address}" })]);
+        return removed.Select(link => (link.Name, $"{link.Address}")).ToHashSet();
     }
 
     /// <summary>Writes the state.</summary>
@@ -205,6 +207,17 @@ public sealed class IncidentGrouper
         (step.Ties, links) = TiesOf(step);
         if (_recent.Add(step) is > 0 and var evicted) Dropped("alarms", evicted);
         return step;
+    }
+
+    // An alarm can be tied through more links than it lists.
+    private void DropTies(HashSet<string> entities)
+    {
+        foreach (var step in entities.SelectMany(_recent.About).Distinct().OrderBy(step => step.Number).ToList())
+        {
+            var remaining = TiesOf(step).Ties.Select(tie => tie.Name.Key).ToHashSet();
+            var ties = step.Ties.RemoveAll(tie => entities.Contains(tie.Name.Key) && !remaining.Contains(tie.Name.Key));
+            _recent.SetTies(step, ties);
+        }
     }
 
     private void Review(AttackStep step, bool isWider = false)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
@@ -285,7 +286,7 @@ internal static class DomainCommand
         {
             var options = new RecoveryOptions(
                 parse.GetValue(lost) ?? [], parse.GetValue(without) ?? [], parse.GetValue(state), parse.GetValue(yes));
-            return await Recovery.RunAsync(session, options, cancel);
+            return await new DomainRecovery(session).RunAsync(options, cancel);
         });
         return command.WithExamples(
             "massif domain recover --domain /root/massif",

@@ -66,14 +66,17 @@ internal static class EraseCommand
             "massif erase status");
     }
 
-    /// <summary>Waits for an erasure whose command was killed. The search then finds only what that did not cover.</summary>
+    /// <summary>Waits for an erasure whose command was killed, and records it. The search then finds only the rest.</summary>
     private static async Task AwaitEarlierAsync(DomainSession session, CancellationToken cancel)
     {
         var state = await session.ReadErasuresAsync(cancel);
-        if (state.Erasures.LastOrDefault(one => state.StageOf(one, session.Client.Faults) == ErasureStage.Verifying) is not { } open)
-            return;
-        session.Say(Invariant($"The cores are completing erasure {open.Entry}. Waiting for it."));
-        await session.AwaitHiddenAsync(cancel);
+        if (state.Erasures.LastOrDefault(one => state.StageOf(one, session.Client.Faults) == ErasureStage.Verifying) is { } open)
+        {
+            session.Say(Invariant($"The cores are completing erasure {open.Entry}. Waiting for it."));
+            await session.AwaitHiddenAsync(cancel);
+        }
+
+        if (state.Erasures.Count > 0 && !session.IsDryRun) await SavedErasures.TryUpdateAsync(session, cancel);
     }
 
     private static async Task PreviewAsync(DomainSession session, List<EventToErase> events, CancellationToken cancel)
@@ -104,11 +107,17 @@ internal static class EraseCommand
         if (EventErasure.Split(reason, batches) is [var first, _, ..]
             && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
             session.Say(Invariant($"One proposal covers only {first.Events} of them. Once it is applied, run this again."));
-        var made = await session.EraseAsync(reason, batches, cancel);
-
-        // A tenant's key can neither read the whole ledger nor restore the domain.
-        if (session.FindOperator() is { Tenant: null }) await SavedErasures.TryUpdateAsync(session, cancel);
-        return made;
+        try
+        {
+            var made = await session.EraseAsync(reason, batches, cancel);
+            await SavedErasures.TryUpdateAsync(session, cancel);
+            return made;
+        }
+        catch (OperationException failure) when (failure.Kind == FailureKind.NotDone)
+        {
+            await SavedErasures.TryUpdateAsync(session, cancel); // The cores may have erased a part.
+            throw;
+        }
     }
 
     private static int Print(ParseResult parse, DomainSession session, List<ErasureRecord> made, bool isJson)

@@ -76,11 +76,6 @@ internal static class ErasureStatusCommand
 
         if (core.LockedUntil is { } until)
             yield return Invariant($"{core.Core} cannot delete locked objects with erased events before {until:u}.");
-        if (core.QuotingEpoch is { } epoch)
-        {
-            yield return Invariant($"{core.Core} keeps the state with which epoch {epoch} began until the domain changes again. ")
-                + "Its alarms and rule windows can have names from erased events.";
-        }
     }
 
     private static string ToJson(ErasuresResponse state, ErasureRecord one, int faults)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Contracts;
 using static System.FormattableString;
 
@@ -49,6 +50,7 @@ internal static class HoldCommand
             };
             await session.ChangeHoldsAsync(new(request), cancel);
             var hold = await session.AwaitHoldAsync(request.Name, cancel);
+            new SavedHolds(session).Add(hold);
             if (parse.GetValue(json)) session.Show(JsonOf(hold, session.Tenant));
             else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
         });
@@ -104,6 +106,7 @@ internal static class HoldCommand
             session.Say($"Once {hold.Name} is lifted, events beyond their retention or a size limit are deleted permanently.");
             session.Confirm(parse.GetValue(yes));
             await session.ChangeHoldsAsync(new(Lift: hold.Name), cancel);
+            new SavedHolds(session).Remove(hold.Name);
             session.Show($"Hold {hold.Name} lifted.");
         });
         return command.WithExamples("massif hold lift case-17");

@@ -60,6 +60,7 @@ internal static class ProposalCommand
         return Bind(command, async (parse, session, _, proposal, cancel) =>
         {
             session.Print(await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
+            await ProposalFollowUp.RunAsync(session, proposal, cancel);
             return DomainRestore.FindBegun(session, proposal) is { } restore
                 ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
                 : ExitCodes.Ok;

@@ -81,6 +81,13 @@ public static class BackupApi
         Tenancy = Tenancy.PerTenant,
     };
 
+    /// <summary>Gets <c>POST /v1/restore/erased</c>.</summary>
+    public static ApiEndpoint<Empty, Empty> RestoreErased { get; } = Upload<Empty, Empty>(
+        "restoreErased", "erased", "Hide events that were erased later, before they are uploaded", "The text of an erasure.") with
+    {
+        Tenancy = Tenancy.PerTenant,
+    };
+
     /// <summary>Gets <c>POST /v1/restore/record</c>.</summary>
     public static ApiEndpoint<RecordRequest, Empty> RestoreRecord { get; } = Upload<RecordRequest, Empty>(
         "restoreRecord", "record", "Give a core its piece of a kept record", "The ciphertext of the record.");

@@ -126,11 +126,6 @@ public sealed record CoreErasure(string Core, long Hidden = 0, long Deleted = 0)
     /// <summary>Gets until when its cold store has locked objects with erased events. Absent if it has none.</summary>
     public DateTimeOffset? LockedUntil { get; init; }
 
-    /// <summary>
-    /// Gets the epoch whose first state, which it keeps until the next, can quote erased events. Absent for none.
-    /// </summary>
-    public uint? QuotingEpoch { get; init; }
-
     /// <summary>Returns a text as a core may report it: short, and in printable ASCII.</summary>
     public static string? Fit(string? text) =>
         text is null ? null : new([.. text.Take(MaxTextLength).Select(c => c is >= ' ' and <= '~' ? c : '?')]);

@@ -32,6 +32,7 @@ public sealed record RedactLeaf(long Index, Leaf Leaf)
     [
         .. Encoding.ASCII.GetString(body).Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => Redaction.Parse(line + "\n") ?? throw new FormatException("a line of the redaction is malformed"))
-            .Select(one => one with { Tenant = Tenant, Erasure = Erasure, Leaf = Index }),
+            .Select(one => one with { Tenant = Tenant, TenantName = Leaf.Tenant, Erasure = Erasure, Leaf = Index })
+            .Select(one => one with { AgreedAt = Leaf.Position }),
     ];
 }

@@ -29,6 +29,12 @@ public sealed record Redaction(ulong Position, string Channel, ImmutableArray<us
     /// <summary>Gets the number of its tenant, from its leaf.</summary>
     public int Tenant { get; init; }
 
+    /// <summary>Gets the name of that tenant.</summary>
+    public string TenantName { get; init; } = DomainTenant.DefaultName;
+
+    /// <summary>Gets the last position of the feed when it was agreed, from its leaf.</summary>
+    public ulong AgreedAt { get; init; }
+
     /// <summary>Gets the index of the decision's entry, from its leaf.</summary>
     public long Erasure { get; init; }
 

@@ -20,6 +20,14 @@ public sealed class Redactions
     /// <summary>Gets the index of the newest leaf; null if there is none.</summary>
     public long? Last { get; private init; }
 
+    /// <summary>Gets the numbers of the tenants that have had redactions.</summary>
+    public IEnumerable<int> Tenants => AgreedAt.Keys;
+
+    private ImmutableDictionary<int, ulong> AgreedAt { get; init; } = ImmutableDictionary<int, ulong>.Empty;
+
+    // By tenant, the highest position whose redactions were left out as obsolete.
+    private ImmutableDictionary<string, ulong> Forgotten { get; init; } = ImmutableDictionary<string, ulong>.Empty;
+
     /// <summary>Gets the redactions, in no particular order.</summary>
     public IEnumerable<Redaction> All => _byPosition.Values.SelectMany(alike => alike);
 
@@ -37,37 +45,62 @@ public sealed class Redactions
     /// <param name="last">The index of a leaf of the kind <see cref="LeafKind.Redact"/>; null for none.</param>
     /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">A tile or a body is not available.</exception>
-    public async Task<Redactions> ReadAsync(LedgerReader reader, long? last, CancellationToken cancel)
+    public Task<Redactions> ReadAsync(LedgerReader reader, long? last, CancellationToken cancel) =>
+        ReadAsync(reader, last, static _ => false, cancel);
+
+    /// <summary>The same without the obsolete ones. It has the body of only one leaf in memory at a time.</summary>
+    /// <exception cref="LedgerGapException">A tile or a body is not available.</exception>
+    public async Task<Redactions> ReadAsync(
+        LedgerReader reader, long? last, Func<Redaction, bool> isObsolete, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(reader);
-        var (next, newer) = (last, new Stack<IReadOnlyList<Redaction>>());
+        var (next, newer) = (last, new Stack<long>());
         while (next is { } index && index != Last)
         {
-            var entry = index < reader.Tree.Head.Size ? await reader.ReadAsync(index, cancel) : null;
-            if (entry is not { Leaf.Kind: LeafKind.Redact, Body: { } body })
-                throw new LedgerGapException(Invariant($"the redaction in entry {index} of the ledger is not available"));
-            var leaf = new RedactLeaf(index, entry.Leaf);
-            newer.Push(leaf.Read(body.Data.Span));
-            next = leaf.Previous;
+            var leaf = index < reader.Tree.Head.Size ? await reader.ReadLeafAsync(index, cancel) : null;
+            next = leaf?.Kind == LeafKind.Redact ? new RedactLeaf(index, leaf).Previous : throw Missing(index);
+            newer.Push(index);
         }
 
-        return (next == Last ? this : Empty).With(newer.SelectMany(redactions => redactions));
+        var all = next == Last ? this : Empty;
+        foreach (var index in newer)
+        {
+            if (await reader.ReadAsync(index, cancel) is not { Body: { } body } entry) throw Missing(index);
+            all = all.With(new RedactLeaf(index, entry.Leaf).Read(body.Data.Span), isObsolete);
+        }
+
+        return all;
+
+        static LedgerGapException Missing(long index) =>
+            new(Invariant($"the redaction in entry {index} of the ledger is not available"));
     }
+
+    /// <summary>Returns whether none of a tenant's redactions from a position on was left out as obsolete.</summary>
+    public bool HasAllFrom(string tenant, ulong position) => !Forgotten.TryGetValue(tenant, out var last) || last < position;
+
+    /// <summary>Returns these redactions, or all of the ledger again if they lack some of a tenant from a position on.</summary>
+    /// <exception cref="LedgerGapException">A tile or a body is not available.</exception>
+    public Task<Redactions> CompleteFromAsync(LedgerReader reader, string tenant, ulong position, CancellationToken cancel) =>
+        HasAllFrom(tenant, position) ? Task.FromResult(this) : Empty.ReadAsync(reader, Last, cancel);
+
+    /// <summary>Returns these redactions without the obsolete ones; the same instance if there are none.</summary>
+    public Redactions Without(Func<Redaction, bool> isObsolete)
+    {
+        if (!All.Any(isObsolete)) return this;
+        var bare = new Redactions(Empty._byPosition, Empty._positions)
+        {
+            Last = Last,
+            AgreedAt = AgreedAt,
+            Forgotten = Forgotten,
+        };
+        return bare.With(All, isObsolete);
+    }
+
+    /// <summary>Returns the last position of the feed at a tenant's newest redaction; 0 if it has none.</summary>
+    public ulong LastAgreedAt(int tenant) => Last is null ? 0 : AgreedAt.GetValueOrDefault(tenant);
 
     /// <summary>Returns these redactions with later ones, which are in the order of the ledger.</summary>
-    public Redactions With(IEnumerable<Redaction> later)
-    {
-        ArgumentNullException.ThrowIfNull(later);
-        var (byPosition, positions, last) = (_byPosition.ToBuilder(), _positions.ToBuilder(), Last);
-        foreach (var one in later)
-        {
-            byPosition[one.Position] = (byPosition.GetValueOrDefault(one.Position) ?? []).Add(one);
-            if (one.Batch is { } batch) positions[batch.Batch] = one.Position;
-            last = one.Leaf;
-        }
-
-        return last == Last ? this : new(byPosition.ToImmutable(), positions.ToImmutable()) { Last = last };
-    }
+    public Redactions With(IEnumerable<Redaction> later) => With(later, static _ => false);
 
     /// <summary>Returns the erased events of a tenant.</summary>
     public IEnumerable<(ulong Position, int Index)> EventsOf(int tenant) =>
@@ -107,5 +140,27 @@ public sealed class Redactions
         }
 
         return item;
+    }
+
+    private Redactions With(IEnumerable<Redaction> later, Func<Redaction, bool> isObsolete)
+    {
+        var (byPosition, positions) = (_byPosition.ToBuilder(), _positions.ToBuilder());
+        var (last, agreedAt, forgotten) = (Last, AgreedAt, Forgotten);
+        foreach (var one in later)
+        {
+            last = Math.Max(last ?? 0, one.Leaf);
+            agreedAt = agreedAt.SetItem(one.Tenant, Math.Max(agreedAt.GetValueOrDefault(one.Tenant), one.AgreedAt));
+            if (isObsolete(one))
+            {
+                var highest = Math.Max(forgotten.GetValueOrDefault(one.TenantName), one.Position);
+                forgotten = forgotten.SetItem(one.TenantName, highest);
+                continue;
+            }
+
+            byPosition[one.Position] = (byPosition.GetValueOrDefault(one.Position) ?? []).Add(one);
+            if (one.Batch is { } batch) positions[batch.Batch] = one.Position;
+        }
+
+        return new(byPosition.ToImmutable(), positions.ToImmutable()) { Last = last, AgreedAt = agreedAt, Forgotten = forgotten };
     }
 }

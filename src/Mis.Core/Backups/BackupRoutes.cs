@@ -1,3 +1,5 @@
+using System.Text;
+using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Contracts;
 using Massif.Domain;
@@ -40,6 +42,7 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
         MapUpload(BackupApi.RestoreTiles, (_, body, cancel) => ledger!.Scrubber.BeginImport().AddTilesAsync(body, cancel));
         MapUpload(BackupApi.RestoreBodies, (_, body, cancel) => ledger!.Scrubber.BeginImport().AddBodiesAsync(body, cancel));
         MapUpload(BackupApi.RestoreEvents, AddEventsAsync);
+        MapUpload(BackupApi.RestoreErased, WithholdAsync);
         MapUpload(BackupApi.RestoreRecord, (call, body, cancel) => Host.AddRecordAsync(call.Request.Id, body, cancel));
         MapUpload(BackupApi.RestoreShare, (_, body, cancel) => Host.TransferShareAsync(ImportIn(body.Span), cancel), MaxShareBytes);
     }
@@ -63,6 +66,18 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
         var span = CopySource.SpanOf(call.Request);
         var copy = ArchiveCopy.Read(body, span) ?? throw Malformed();
         await api.SendJsonAsync(call.Context, await healing.Uploads.AddAsync(span with { First = copy.First }, copy, cancel), cancel);
+    }
+
+    private async Task WithholdAsync(ApiCall<Empty> call, ReadOnlyMemory<byte> body, CancellationToken cancel)
+    {
+        var erasure = EventErasure.Parse(Encoding.UTF8.GetString(body.Span), new()) ?? throw Malformed();
+        if (ledger!.Archives is null) throw new FileNotFoundException("this core has no archive");
+        var (epoch, position) = await call.Model.GetFeedRestartAsync(cancel);
+        if (epoch != ledger.Domain.Epoch || erasure.Batches.Any(batch => batch.Position > position))
+            throw new InvalidDataException("only a restore can hide events, and only those from before it");
+        var archive = ledger.ArchiveOf(call.Scope.Tenant.Name) ?? throw new IOException("its archive is not open");
+        var events = erasure.Batches.SelectMany(batch => batch.Indexes, (batch, index) => (batch.Position, (int)index));
+        archive.Erasures.Withhold(ErasedSet.Of(events));
     }
 
     private async Task SendAsync(HttpContext context, ReadOnlyMemory<byte> bytes)

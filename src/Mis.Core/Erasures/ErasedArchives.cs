@@ -36,7 +36,7 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
             _given = redactions;
             _sets =
             [
-                .. from number in redactions.All.Select(one => one.Tenant).Distinct()
+                .. from number in redactions.Tenants
                    let tenant = domain.TenantAt((ushort)number)
                    where tenant is { IsRemoved: false }
                    select (tenant, ErasedSet.Of(redactions.EventsOf(number))),
@@ -46,6 +46,13 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
 
         // One archive that is not open must not keep the others from hiding their events.
         foreach (var (tenant, events) in _sets.OrderBy(one => archiveOf(one.Tenant) is null)) Open(tenant).Erasures.Set(events);
+    }
+
+    /// <summary>Returns the position before which all events of a tenant have expired; 0 if that is unknown.</summary>
+    public ulong FindFirstNeeded(int number)
+    {
+        if (archiveOf is null || domain.TenantAt((ushort)number) is not { IsRemoved: false } tenant) return ulong.MaxValue;
+        return archiveOf(tenant)?.Erasures.UpdateFirstNeeded() ?? 0;
     }
 
     /// <summary>Returns where the archives may still have bytes of the hidden events.</summary>

@@ -26,22 +26,23 @@ internal sealed class ErasureCleanup(
 
     /// <summary>Does the next steps. Returns what it waits for; null if it has nothing left to do.</summary>
     /// <param name="redactions">All redactions. The archives hide their events.</param>
-    /// <param name="done">The redaction up to which all cores had finished, perhaps before this one joined.</param>
+    /// <param name="state">The replicated state, which is not older than they are.</param>
     /// <param name="cancel">Cancels the work.</param>
     /// <exception cref="IOException">The ledger or an archive cannot be read.</exception>
-    public async Task<string?> AdvanceAsync(Redactions redactions, long done, CancellationToken cancel)
+    public async Task<string?> AdvanceAsync(Redactions redactions, ErasureState state, CancellationToken cancel)
     {
+        var done = state.Done; // The others may have finished before this core joined.
         Progress = Progress with { Hidden = Math.Max(Progress.Hidden, done), Deleted = Math.Max(Progress.Deleted, done) };
         if (redactions.Last > Progress.Hidden)
         {
-            _sweep ??= await QuoteSweep.RunAsync(ledger.ReadChecked(), redactions, Progress.Hidden, cancel);
+            _sweep ??= await QuoteSweep.RunAsync(ledger.ReadChecked(), redactions, Progress.Hidden, state.Unlinked, cancel);
             Entries = _sweep.ListRemaining(ledger.Scrubber.Files, ErasurePost.MaxEntries);
             if (Entries.Count > 0) return "the cores have yet to agree on the ledger's entries that quote the events";
-            Progress = Progress with { Hidden = _sweep.Through, QuotingEpoch = _sweep.Epoch ?? Progress.QuotingEpoch };
+            Progress = Progress with { Hidden = _sweep.Through };
             _sweep = null;
         }
 
-        if (Progress.Hidden > Progress.Deleted || Progress.QuotingEpoch < ledger.Domain.Epoch) return await DeleteAsync(cancel);
+        if (Progress.Hidden > Progress.Deleted) return await DeleteAsync(cancel);
         if (Progress.LockedUntil < TimeProvider.System.GetUtcNow() && archives.FindRemains() is [])
             Progress = Progress with { LockedUntil = null };
         return null;
@@ -58,7 +59,6 @@ internal sealed class ErasureCleanup(
         {
             Deleted = Math.Max(Progress.Deleted, deletion.Through),
             LockedUntil = remains.Max(locked => locked.LockedUntil),
-            QuotingEpoch = Progress.QuotingEpoch == ledger.Domain.Epoch ? Progress.QuotingEpoch : null, // Past ones are purged.
         };
         _deletion = null;
         return null;

@@ -27,6 +27,7 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         if (log.LastRedaction > Math.Max(erasures.Current.Done, AgreedErasures.ProgressOf(erasures.Current, self).Deleted))
             own.Redactions.DelayReaders();
         model.ReadRedactions = own.Redactions.ReadAsync;
+        host.Replica.Outputs.Entries.ReadRedactions = () => own.Redactions.ForJournal;
         core.Services.Add(new("erasures", service.RunAsync) { ShowsInHealth = false });
         core.Services.Add(new("archive-erasures", archives.RewriteAsync) { ShowsInHealth = false });
 
@@ -34,8 +35,8 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         {
             if (ReferenceEquals(erasures.Current, seen)) return;
             seen = erasures.Current;
+            service.State = erasures.InEpoch; // First, so that the state is never older than the redactions that are read.
             own.Redactions.Expect(log.LastRedaction);
-            service.State = erasures.InEpoch;
         }
 
         Func<CancellationToken, Task<string?>> BeginPurge()

@@ -21,12 +21,15 @@ internal sealed class ErasureService(
     // Each post costs a round of agreement. So what is unchanged, or only waits for something, is posted at most this often.
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(5);
 
+    // Looking for obsolete redactions visits them all.
+    private static readonly TimeSpan PruneInterval = TimeSpan.FromMinutes(1);
+
     private readonly ErasureVotes _votes = new(self, ledger, archives);
     private volatile ErasureState? _state;
     private ErasureCleanup? _cleanup;
     private IReadOnlyList<long> _postedEntries = [];
     private (long Time, int Events) _open; // When the number of pending events last changed.
-    private long _revised, _reported = Now;
+    private long _revised, _reported = Now, _pruned = Now;
 
     /// <summary>Gets or sets the replicated state; null until the core has it. The host's thread sets it.</summary>
     public ErasureState? State { get => _state; set => _state = value; }
@@ -63,25 +66,33 @@ internal sealed class ErasureService(
     {
         var reported = AgreedErasures.ProgressOf(state, self);
         var cleanup = _cleanup ??= createCleanup(reported);
-        var waiting = await TryAsync(() => HideAsync(cancel));
+        var waiting = await TryAsync(() => HideAsync(state, cancel));
         var blocker = await VoteAsync(state, cancel);
 
         // The sweep of the ledger can take minutes, and would delay the votes of an erasure that is making progress.
         var pending = state.Erasures.Sum(one => one.Record.Pending);
         if (pending != _open.Events) _open = (Now, pending);
         if (waiting is null && (pending == 0 || IsDue(_open.Time)))
-            waiting = await TryAsync(() => cleanup.AdvanceAsync(ledger.ReadRedactions(), state.Done, cancel));
+            waiting = await TryAsync(() => cleanup.AdvanceAsync(ledger.ReadRedactions(), State!, cancel));
 
         var progress = cleanup.Progress with { Waiting = CoreErasure.Fit(blocker ?? waiting) };
         await ReportAsync(reported, progress, cleanup.Entries, cancel);
         return pending > 0 || progress.Waiting is not null || progress.Deleted < progress.Hidden;
     }
 
-    private async Task<string?> HideAsync(CancellationToken cancel)
+    private async Task<string?> HideAsync(ErasureState state, CancellationToken cancel)
     {
         var known = ledger.Redactions;
-        if (known.Complete is null) await known.UpdateAsync(ledger.Current.Reader, cancel);
+        var expiry = new RedactionExpiry(state.Done, archives.FindFirstNeeded);
+        var rereads = expiry.LacksNeeded(known.Read, ledger.Domain);
+        if (known.Complete is null || rereads || TimeProvider.System.GetElapsedTime(_pruned) > PruneInterval)
+        {
+            _pruned = Now;
+            await known.UpdateAsync(ledger.Current.Reader, expiry.IsObsolete, rereads, cancel);
+        }
+
         archives.Hide(known.Read);
+        known.MarkHidden();
         return null;
     }
 

@@ -15,6 +15,7 @@ internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchive
     private const int VoteOverhead = 128;
 
     private (Seal Seal, IReadOnlyList<SealedBatch>? Batches)? _seal;
+    private Redactions? _unpruned; // Only during a call that names expired events.
 
     /// <summary>Gets why the last call left out a batch; null if it left out none.</summary>
     public string? Blocker { get; private set; }
@@ -43,6 +44,7 @@ internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchive
             }
         }
 
+        _unpruned = null;
         return votes;
     }
 
@@ -52,6 +54,8 @@ internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchive
         if ((earlier.Last ?? 0) < erasure.After)
             throw new LedgerGapException("this core is reading earlier erasures in the ledger");
         var tenant = ledger.Domain.TenantAt(erasure.Tenant)!;
+        if (!earlier.HasAllFrom(tenant.Name, named.Position))
+            earlier = _unpruned ??= await earlier.CompleteFromAsync(ledger.ReadChecked(), tenant.Name, named.Position, cancel);
         var voter = new BatchVoter(named, tenant.Name, earlier);
         var (seal, batches) = await FindSealAsync(named.Position, cancel);
         var item = batches?.FirstOrDefault(batch => batch.Position == named.Position);

@@ -1,40 +1,41 @@
 using System.Text.Json;
 using Massif.Events;
 using Massif.Ledger;
+using Massif.Replicated.Erasures;
 
 namespace Massif.Mis.Core.Erasures;
 
 /// <summary>The entries of the ledger whose bodies quote erased events.</summary>
 /// <param name="Through">The last redaction that it covers.</param>
 /// <param name="Entries">Their indexes, newest first. In that order, a sweep that is repeated finds those that are left.</param>
-/// <param name="Epoch">The last epoch that began between the events and their redaction; null if none did.</param>
-internal sealed record QuoteSweep(long Through, List<long> Entries, uint? Epoch)
+internal sealed record QuoteSweep(long Through, List<long> Entries)
 {
     /// <summary>Finds the entries of erased events, and each alarm's revisions from the first that lists one.</summary>
     /// <param name="reader">The ledger.</param>
     /// <param name="redactions">All redactions.</param>
     /// <param name="after">The redaction up to which that has been done; less than the last.</param>
+    /// <param name="unlinked">The alarms that have lost links. All their revisions count.</param>
     /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
     public static async Task<QuoteSweep> RunAsync(
-        LedgerReader reader, Redactions redactions, long after, CancellationToken cancel)
+        LedgerReader reader, Redactions redactions, long after, IEnumerable<UnlinkedAlarm> unlinked, CancellationToken cancel)
     {
         var through = redactions.Last!.Value;
         var position = redactions.All.Where(one => one.Leaf > after).Min(one => one.Position);
         var first = await reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
-        var (entries, alarms, epoch) = (new List<long>(), new HashSet<string>(), default(uint?));
+        var entries = new List<long>();
+        var alarms = unlinked.Where(one => one.Redaction > after && one.Redaction <= through).Select(one => one.Id).ToHashSet();
         await foreach (var (index, leaf, body) in reader.ReadAsync(first, MayQuote, cancel))
         {
             if (index > through) break;
-            if (leaf.Kind == LeafKind.Epoch) epoch = (uint)leaf.NumberAt(0);
-            else if (body is { Data: var data } && (leaf.Kind == LeafKind.Event || Quotes(data))) entries.Add(index);
+            if (body is { Data: var data } && (leaf.Kind == LeafKind.Event || Quotes(data))) entries.Add(index);
         }
 
         entries.Reverse();
-        return new(through, entries, epoch);
+        return new(through, entries);
 
         // A redaction without its batch has not been checked against the tenant.
-        bool MayQuote(Leaf leaf) => leaf.Kind is LeafKind.Alarm or LeafKind.Epoch || (leaf.Kind == LeafKind.Event
+        bool MayQuote(Leaf leaf) => leaf.Kind == LeafKind.Alarm || (leaf.Kind == LeafKind.Event
             && redactions.At(leaf.Position).Any(one => one.Batch is not null && one.Indexes.Contains((ushort)leaf.NumberAt(1))));
 
         // Later revisions repeat what the first has taken from its events.

@@ -20,6 +20,7 @@ public sealed class Feed : AgreedFeed
         Log = new(disk, limitBytes, Gateways.ToBytes);
         Refilled = ended?.Refilled ?? new(disk, 4 * limitBytes);
         Refilled.Unpublish();
+        Backlog = ended?.Backlog ?? new(disk, 4 * limitBytes);
         Gateways.Restore(Log.Remembered.Span);
         _view = new(Log.Index, Head, Events);
     }
@@ -39,6 +40,9 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets the records and batches that this replica skipped and then fetched from its peers.</summary>
     internal RefillStore Refilled { get; }
 
+    /// <summary>Gets the entries that outputs had yet to receive at the last purge.</summary>
+    internal OutputBacklog Backlog { get; }
+
     /// <summary>Gets or sets what is told that a gateway needs a missing position, and returns whether it may still come.</summary>
     internal Func<ulong, bool> Await { get; set; } = static _ => false;
 
@@ -57,6 +61,7 @@ public sealed class Feed : AgreedFeed
     {
         _withdrawnAt = Restores;
         Log.Clear();
+        Backlog.Clear();
         OnHeadMoved();
     }
 

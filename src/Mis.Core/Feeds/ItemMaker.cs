@@ -38,11 +38,33 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
     /// <param name="needsPayload">False if the head is enough.</param>
     /// <param name="item">The item; null if nothing of the entry belongs to the output.</param>
     /// <returns>False if the payload is not here any more.</returns>
-    public bool TryMake(in FeedEntry entry, bool needsPayload, out OutputItem? item)
+    public bool TryMake(in FeedEntry entry, bool needsPayload, out OutputItem? item) =>
+        TryMake(entry, kept: null, needsPayload, out item);
+
+    /// <summary>The same for an entry that an erasure may have changed.</summary>
+    public bool TryMake(in OutputEntry found, bool needsPayload, out OutputItem? item)
+    {
+        if (found.Missing is not { Length: > 0 } missing) return TryMake(found.Entry, found.Payload, needsPayload, out item);
+        item = null;
+        if (!Accepts(found.Entry)) return true;
+        if (found.Payload is not { } rest) return false;
+        if (!BatchReader.TryOpen(rest.Span, out var reader, out _)) return true; // No event remains.
+        var wanted = definition.IsOfBroker ? found.Entry.Data.Span : AllOf(reader.Count + missing.Length);
+        item = ItemOf(found.Entry.Head, rest, _selector.Select(reader, _condition.Events, wanted, missing));
+        return true;
+    }
+
+    /// <summary>Returns whether an entry can have something for the output.</summary>
+    public bool Accepts(in FeedEntry entry)
+    {
+        if (entry.Head.Tenant != definition.Tenant.Number) return false;
+        return definition.IsOfBroker ? IsForBroker(entry) : _condition.Accepts(entry);
+    }
+
+    private bool TryMake(in FeedEntry entry, ReadOnlyMemory<byte>? kept, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        if (entry.Head.Tenant != definition.Tenant.Number) return true;
-        if (!(definition.IsOfBroker ? IsForBroker(entry) : _condition.Accepts(entry))) return true;
+        if (!Accepts(entry)) return true;
         if (entry.Head.Kind != OutputItemKind.Batch)
         {
             item = new(entry.Head, entry.Data);
@@ -57,7 +79,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
             return true;
         }
 
-        if (read(entry.Head.Source, entry.Head.Seq) is not { } payload) return false;
+        if ((kept ?? read(entry.Head.Source, entry.Head.Seq)) is not { } payload) return false;
         item = isWhole ? new(entry.Head, payload) : ItemOf(entry.Head, payload, Select(entry, payload, needsPayload));
         return true;
     }
@@ -68,6 +90,8 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
     private static bool IsForBroker(in FeedEntry entry) => entry.Head.Kind == OutputItemKind.Alarm
         ? Alarm.Read(entry.Data.Span).Revision == 1
         : entry.Head.Kind != OutputItemKind.Incident && !entry.Data.IsEmpty;
+
+    private static byte[] AllOf(int events) => [.. Enumerable.Repeat(byte.MaxValue, (events + 7) / 8)];
 
     private static int CountBits(ReadOnlySpan<byte> bits)
     {

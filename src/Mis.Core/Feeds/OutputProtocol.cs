@@ -39,6 +39,7 @@ public sealed class OutputProtocol : IProtocol
     {
         ArgumentNullException.ThrowIfNull(kernel);
         (_kernel, _feed, _read) = (kernel, feed, read);
+        Entries = new(feed, read, kernel.Parts.Domain.FeatureLevel);
         (_onAck, _onQuestion) = (kernel.VerdictsOn("output_ack"), kernel.VerdictsOn("output_question"));
     }
 
@@ -59,13 +60,20 @@ public sealed class OutputProtocol : IProtocol
         {
             var next = _noteAt;
             foreach (var session in _sessions)
-                if (!session.Definition.Paused) next = Instant.Earlier(next, session.Sender.NextDeadline(_feed.Head));
+                if (session.MaySend) next = Instant.Earlier(next, session.Sender.NextDeadline(_feed.Head));
             return next;
         }
     }
 
     /// <summary>Gets the outputs that operators have defined, as this replica sees them.</summary>
     internal IEnumerable<OutputSession> Sessions => _sessions.Where(session => !session.Definition.IsOfBroker);
+
+    /// <summary>Gets what reads the entries for them.</summary>
+    internal OutputEntries Entries { get; }
+
+    private bool HasTopics => _feed.Topics?.Table.Version > 0;
+
+    private IEnumerable<OutputSession> Readers => HasTopics ? _sessions : Sessions;
 
     private IEnumerable<IOutputStore> Stores => _feed.OutputsOfTenants().Where(store => store.OutputsVersion > 0).Prepend(_feed);
 
@@ -94,7 +102,7 @@ public sealed class OutputProtocol : IProtocol
         }
 
         if (!OutputFrames.TryReadPosition(body, out var output, out var position)) return false;
-        if (SessionsOf(from).FirstOrDefault(one => one.Key == output) is not { Definition.Paused: false } session) return true;
+        if (SessionsOf(from).FirstOrDefault(one => one.Key == output) is not { MaySend: true } session) return true;
         if (!session.MayAsk(now.Now))
         {
             _onQuestion.Count(Verdict.Refused);
@@ -118,27 +126,45 @@ public sealed class OutputProtocol : IProtocol
         if (_changes != _feed.OutputChanges || _restart != _feed.Agreed.RestartEpoch) Renew();
         foreach (var session in _sessions)
         {
-            if (!session.Definition.Paused) session.Sender.Advance(_feed.Head, now.Now, session);
+            if (session.MaySend) session.Sender.Advance(_feed.Head, now.Now, session);
             session.Look(now.Now);
         }
 
         RequestSelections();
+        if (_feed.Backlog.Last > 0 && FindLastUnneeded() >= _feed.Backlog.Last) _feed.Backlog.Clear();
         if (_noteAt is not { } due || now.Now < due) return;
         _noteAt = null;
         _feed.Log.Note();
     }
 
+    /// <inheritdoc />
+    public void AddTo(Telemetry.MemoryBound bound)
+    {
+        ArgumentNullException.ThrowIfNull(bound);
+        if (_kernel.Parts.Domain.Has(Feature.Erasure))
+            bound.Add("index of the outputs' backlog, with a copy", OutputBacklog.MaxEntries, OutputBacklog.IndexBytes);
+    }
+
     /// <summary>Returns an output or a broker that has not acknowledged a position; null if all have.</summary>
     internal string? FindBehind(ulong position)
     {
-        if (Sessions.FirstOrDefault(session => session.Position < position) is { } behind)
-            return $"the output {behind.Definition.Name}";
-        if (_feed.Topics?.Table.Version is null or 0) return null;
-        // A gateway without a link may have subscribers that wait for their messages.
-        var gateways = _kernel.Parts.Domain.Members.Where(node => node.Role == NodeRole.Gateway);
-        var waiting = gateways.FirstOrDefault(node => !_up.Contains(node.Index) || BrokerOf(node.Index)?.Position < position);
-        return waiting is null ? null : $"the broker on {waiting.Id}";
+        if (Readers.FirstOrDefault(session => session.Position < position)?.Definition is { } behind)
+            return behind.IsOfBroker ? $"the broker on {behind.Gateway}" : $"the output {behind.Name}";
+        return FindAbsentBroker() is { } gateway ? $"the broker on {gateway.Id}" : null;
     }
+
+    /// <summary>Returns the position up to which all outputs and brokers have everything.</summary>
+    internal ulong FindLastUnneeded() =>
+        FindAbsentBroker() is not null ? 0 : Readers.Select(session => session.Position).DefaultIfEmpty(_feed.Head).Min();
+
+    /// <summary>Returns whether an output or a broker may still need the payload of an entry.</summary>
+    internal bool IsNeeded(ulong position, FeedEntry entry) =>
+        Readers.Any(session => session.Needs(position, entry)) || (!entry.Data.IsEmpty && FindAbsentBroker() is not null);
+
+    // A gateway without a link may have subscribers that wait for their messages.
+    private DomainNode? FindAbsentBroker() => HasTopics
+        ? _kernel.Parts.Domain.Members.FirstOrDefault(node => node.Role == NodeRole.Gateway && !_up.Contains(node.Index))
+        : null;
 
     /// <summary>Has the events for outputs selected while a batch is unpacked anyway, and frees what the gateways have.</summary>
     private void RequestSelections()
@@ -195,7 +221,7 @@ public sealed class OutputProtocol : IProtocol
         var definition = OutputDefinition.OfBroker(_kernel.Parts.Domain[gateway].Id);
         var start = Math.Min(_feed.Head, _feed.Log.PositionBefore(now.WallNanoseconds - topics.Table.KeepNanoseconds));
         var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
-        _sessions.Add(new(_kernel, _feed, definition, OutputKey.OfBroker(gateway), start, maker));
+        _sessions.Add(new(_kernel, _feed, definition, OutputKey.OfBroker(gateway), start, maker, Entries));
     }
 
     private IEnumerable<OutputSession> SessionsOf(NodeIndex gateway) =>
@@ -226,7 +252,7 @@ public sealed class OutputProtocol : IProtocol
     {
         if (_sessions.Find(one => one.Key == key && one.Definition.IsEqualTo(definition)) is { } same) return same;
         var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel) { Prepared = _feed.Selections };
-        var session = new OutputSession(_kernel, _feed, definition, key, start, maker);
+        var session = new OutputSession(_kernel, _feed, definition, key, start, maker, Entries);
 
         // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
         var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;

@@ -3,6 +3,7 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 using Massif.Replicated.Preparation;
 using Massif.Telemetry;
 
@@ -17,10 +18,13 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private const ulong MaxLag = 1_024; // Positions. Further behind, prepared selections would only wait in memory.
     private const int MaxCountedEntries = 4_096; // For the backlog of a tenant, which is counted once a second.
 
+    private static readonly ulong Window = (ulong)new ForwardingOptions().Window;
+
     private readonly IKernel _kernel;
     private readonly Feed _feed;
     private readonly NodeIndex _gateway;
     private readonly ItemMaker _maker;
+    private readonly OutputEntries _entries;
     private readonly FeedCursor _forDigests = new();
     private readonly FeedCursor _forItems = new();
     private RateCredit _questions = new(QuestionsPerSecond);
@@ -30,10 +34,17 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private Instant _seen; // End of the last turn.
     private Instant _countAt;
     private Instant? _reportDue;
+    private long? _redaction; // The newest that the gateway's digests from this replica are known to reflect.
+    private (ulong Life, ulong Through) _outdated; // Up to where the gateway may have digests from before a redaction.
+    private ulong _countedThrough;
 
     /// <summary>Begins an output, or a new revision of it.</summary>
-    public OutputSession(IKernel kernel, Feed feed, OutputDefinition definition, OutputKey key, ulong start, ItemMaker maker)
+    public OutputSession(
+        IKernel kernel, Feed feed, OutputDefinition definition, OutputKey key, ulong start, ItemMaker maker,
+        OutputEntries entries)
     {
+        _entries = entries;
+        _redaction = entries.ReadRedactions()?.Last;
         (_kernel, _feed, _maker) = (kernel, feed, maker);
         (Definition, Key, Start) = (definition, key, start);
         var domain = kernel.Parts.Domain;
@@ -59,6 +70,9 @@ internal sealed class OutputSession : IForwardingSenderEffects
 
     /// <summary>Gets the position up to which everything is written, or before which the output does not begin.</summary>
     public ulong Position => Math.Max(Sender.Acked, Start);
+
+    /// <summary>Gets whether it is not paused, and this replica knows which events it must leave out.</summary>
+    public bool MaySend => !Definition.Paused && _entries.ReadRedactions() is not null;
 
     /// <summary>Gets or sets the last position that the gateway asked for.</summary>
     public ulong Wanted { get; set; }
@@ -92,11 +106,16 @@ internal sealed class OutputSession : IForwardingSenderEffects
         }
 
         (Report, ReportedAt) = (ack, now);
+        RequestNewLife();
     }
+
+    /// <summary>Returns whether the gateway has yet to get something of an entry.</summary>
+    public bool Needs(ulong position, in FeedEntry entry) => position > Position && _maker.Accepts(entry);
 
     /// <summary>Notes at the end of a turn whether the output moves, and once a second how much waits.</summary>
     public void Look(Instant now)
     {
+        FollowRedactions();
         var fails = Report is { Error.Length: > 0 };
         _standstill.Look(Position, !Definition.Paused && Position < _feed.Head, !Definition.Paused && fails, now);
         _seen = now;
@@ -154,8 +173,8 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <summary>Returns how many events wait, as far as the feed still has them, and since when the first entry does.</summary>
     private (long Events, DateTimeOffset? Since) Waiting()
     {
-        var next = Math.Max(Position + 1, _feed.Log.Low);
-        if (next > _feed.Head || _feed.Find(next, _forStatus) is not { } record) return (0, null);
+        var next = Math.Max(Position + 1, _entries.Low);
+        if (next > _feed.Head || _entries.FindRecord(next, _forStatus) is not { } record) return (0, null);
         if (!Definition.Tenant.IsDefault) return WaitingOfTenant(next);
         var before = record.EventsBefore + record.Entries.Take((int)(next - record.First)).Sum(entry => entry.Events);
         return (_feed.Events - before, DateTimeOffset.UnixEpoch.AddTicks(record[next].Head.Time / TimeSpan.NanosecondsPerTick));
@@ -167,7 +186,8 @@ internal sealed class OutputSession : IForwardingSenderEffects
         var (events, since, cursor) = (0L, default(DateTimeOffset?), new FeedCursor());
         for (var position = next; position <= _feed.Head && position < next + MaxCountedEntries; position++)
         {
-            if (_feed.Find(position, cursor)?[position] is not { } entry || entry.Head.Tenant != Definition.Tenant.Number) continue;
+            if (_entries.FindRecord(position, cursor)?[position] is not { } entry) continue;
+            if (entry.Head.Tenant != Definition.Tenant.Number) continue;
             events += entry.Events;
             since ??= DateTimeOffset.UnixEpoch.AddTicks(entry.Head.Time / TimeSpan.NanosecondsPerTick);
         }
@@ -187,7 +207,38 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        return _feed.Find(position, cursor) is { } record && _maker.TryMake(record[position], needsPayload, out item);
+        if (_entries.Find(position, cursor) is not { } found || !_maker.TryMake(found, needsPayload, out item)) return false;
+        if (position > _countedThrough && _entries.CountErased(position, found, _maker, cursor) is > 0 and var erased)
+        {
+            _countedThrough = position;
+            var output = Definition.QualifiedName;
+            _kernel.Parts.Counters.Of($"massif_output_skipped_total{{output=\"{output}\",reason=\"erased\"}}").Add(erased);
+        }
+
+        return true;
+    }
+
+    /// <summary>Notes whether a new redaction has changed entries that the gateway may have got and not written (F11).</summary>
+    private void FollowRedactions()
+    {
+        if (!Sender.IsKnown || _entries.ReadRedactions() is not { } erased || erased.Last == _redaction) return;
+        _redaction = erased.Last;
+        var cursor = new FeedCursor();
+        var last = Math.Min(erased.LastAgreedAt(Definition.Tenant.Number), Sender.Acked + Window);
+        for (var position = Sender.Acked + 1; position <= last && !Definition.Paused; position++)
+        {
+            if (!_entries.IsChanged(position, cursor)) continue;
+            _outdated = (Sender.Life, last);
+            RequestNewLife();
+            return;
+        }
+    }
+
+    // A gateway counts only the first digest of each replica. It forgets them, and its queue, when f + 1 send their memory.
+    private void RequestNewLife()
+    {
+        if (Sender.Life != _outdated.Life || Sender.Acked >= _outdated.Through) return;
+        _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(new OutputMemory(Key, Sender.Life, Position)));
     }
 
     /// <summary>Says from which position on this replica has items, if the gateway needs it next or has asked for it.</summary>
@@ -225,9 +276,10 @@ internal sealed class OutputSession : IForwardingSenderEffects
         var cursor = new FeedCursor();
         for (; position <= _feed.Head; position++)
         {
-            if (_feed.Find(position, cursor) is not { } record) return false;
+            if (_entries.Find(position, cursor) is not { } found) return false;
             if (Definition.Content is not (OutputContent.Events or OutputContent.Gaps)) return true;
-            if (record[position].Head.Kind == OutputItemKind.Batch) return _maker.HasPayload(record[position].Head);
+            if (found.Entry.Head.Kind != OutputItemKind.Batch) continue;
+            return found.Payload is not null || _maker.HasPayload(found.Entry.Head);
         }
 
         return true;

@@ -59,7 +59,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     {
         var (confirmed, next) = (copy.First, copy.First);
         _eventless.Clear();
-        _redactions = ReadRedactions();
+        _redactions = ReadRedactions().CompleteFromAsync(ledger(), Tenant, copy.First, cancel).GetAwaiter().GetResult();
         var batches = new Queue<PlacedBatch[]>(ByPosition(copy));
         foreach (var seal in ReadSeals(copy.First, cancel))
         {

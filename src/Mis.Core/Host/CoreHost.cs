@@ -41,7 +41,10 @@ public sealed class CoreHost
 
     // Envelopes that were sent, or not sent because a link was down; the latter are repeated. The status shows outputs by themselves.
     private static readonly string[] Sending =
-        ["massif_path_sent_envelopes_total", "massif_path_unsent_envelopes_total", "massif_output_lag_events"];
+    [
+        "massif_path_sent_envelopes_total", "massif_path_unsent_envelopes_total", "massif_output_lag_events",
+        "massif_output_skipped_total",
+    ];
 
     // For all incarnations together, so that an edge with many incarnations cannot make the status megabytes long. A few digests
     // per incarnation are enough for the comparison.

@@ -19,6 +19,7 @@ public sealed class JournalPurge(CoreHost host)
     private int _restores, _calls;
     private long _feedFile, _ticket, _marked;
     private ulong _cut, _needed;
+    private BacklogCopy? _backlog;
 
     private enum Step
     {
@@ -40,7 +41,8 @@ public sealed class JournalPurge(CoreHost host)
         // A jump leaves a hole in the feed, and what fills it may be older than the cut.
         if (_step == Step.Begin || _restores != Feed.Restores)
             (_step, _restores, _needed, _calls) = (Step.AwaitEarlierReaders, Feed.Restores, Feed.Position, 0);
-        if (_step is Step.AwaitEarlierReaders or Step.AwaitReaders && FindReader() is { } reader) return reader;
+        if (_step is Step.AwaitEarlierReaders or Step.AwaitReaders && Feed.Log.Unarchived <= _needed)
+            return "the archive has yet to store events in the journal";
         var journal = Replica.Kernel.Journal;
 
         // Another purge has marked more files, which may still be needed.
@@ -48,6 +50,7 @@ public sealed class JournalPurge(CoreHost host)
         switch (_step)
         {
             case Step.AwaitEarlierReaders:
+                if (!Replica.Order.Epoch.DropStartState()) return Writing;
                 Replica.Order.WithdrawCheckpoints();
                 journal.BeginPurge();
                 (_step, _feedFile, _cut) = (Step.AwaitSnapshots, Feed.Log.CloseFile(), Feed.Head);
@@ -55,12 +58,14 @@ public sealed class JournalPurge(CoreHost host)
             case Step.AwaitSnapshots when journal.CanPurge:
                 (_step, _needed) = (Step.AwaitReaders, Feed.Position); // The old files can have batches that were ordered since.
                 _marked = journal.LastPurged;
+                _backlog = new(Replica.Kernel, Feed, Replica.Outputs, _needed);
                 return Writing;
             case Step.AwaitSnapshots:
                 // An old file stays while it has a batch that is not ordered. That can last, so the snapshots become rarer.
                 if (int.IsPow2(++_calls) || _calls % MaxSnapshotInterval == 0) journal.RequestSnapshot();
                 return Writing;
             case Step.AwaitReaders:
+                if (_backlog!.Advance() is { } reason) return reason;
                 Replica.Kernel.Purge();
                 Replica.Past.DropAll();
                 Feed.Purge(_feedFile, _cut);
@@ -70,8 +75,4 @@ public sealed class JournalPurge(CoreHost host)
                 return journal.HasSynced(_ticket) ? null : Writing;
         }
     }
-
-    private string? FindReader() => Feed.Log.Unarchived <= _needed
-        ? "the archive has yet to store events in the journal"
-        : Replica.Outputs.FindBehind(_needed) is { } output ? $"{output} has yet to receive entries in the journal" : null;
 }

@@ -8,7 +8,7 @@ internal sealed class KnownRedactions
     private const long None = -1;
 
     private volatile Redactions _read = Redactions.Empty;
-    private long _last = None;
+    private long _last = None, _hidden = None;
     private volatile TaskCompletionSource? _first;
     private string? _origin;
 
@@ -17,6 +17,15 @@ internal sealed class KnownRedactions
 
     /// <summary>Gets all redactions of the replicated state; null while some have not been read.</summary>
     public Redactions? Complete => _read is var read && (read.Last ?? None) == Volatile.Read(ref _last) ? read : null;
+
+    /// <summary>Gets those that a reader of the journal must obey; null while it must wait for the first update.</summary>
+    public Redactions? ForJournal => _first is { Task.IsCompleted: false } ? null : _read;
+
+    /// <summary>Gets whether the archives hide the events of all redactions of the replicated state.</summary>
+    public bool AreHidden => Volatile.Read(ref _hidden) == Volatile.Read(ref _last);
+
+    /// <summary>Notes that the archives hide the events of those that have been read.</summary>
+    public void MarkHidden() => Volatile.Write(ref _hidden, _read.Last ?? None);
 
     /// <summary>Takes the index of the newest redaction in the replicated state.</summary>
     public void Expect(long? last) => Volatile.Write(ref _last, last ?? None);
@@ -31,14 +40,18 @@ internal sealed class KnownRedactions
         return _read;
     }
 
-    /// <summary>Reads the redactions that are expected.</summary>
+    /// <summary>Reads the redactions that are expected, and drops the obsolete ones.</summary>
+    /// <param name="reader">The core's copy of the ledger.</param>
+    /// <param name="isObsolete">Returns whether the events of a redaction are gone from everywhere on this core.</param>
+    /// <param name="rereads">Whether some that were dropped are needed again.</param>
+    /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">The copy lacks one of them.</exception>
-    public async Task UpdateAsync(LedgerReader reader, CancellationToken cancel)
+    public async Task UpdateAsync(LedgerReader reader, Func<Redaction, bool> isObsolete, bool rereads, CancellationToken cancel)
     {
         // A recovery uses indexes again, under another origin.
-        var known = reader.Tree.Head.Origin == _origin ? _read : Redactions.Empty;
+        var known = reader.Tree.Head.Origin == _origin && !rereads ? _read.Without(isObsolete) : Redactions.Empty;
         var last = Volatile.Read(ref _last);
-        _read = await known.ReadAsync(reader, last == None ? null : last, cancel);
+        _read = await known.ReadAsync(reader, last == None ? null : last, isObsolete, cancel);
         _origin = reader.Tree.Head.Origin;
         _first?.TrySetResult();
     }

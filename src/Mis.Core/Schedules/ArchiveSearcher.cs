@@ -57,11 +57,15 @@ internal sealed class ArchiveSearcher(
     private const long Hour = 3_600_000_000_000;
     private const ulong NoPosition = long.MaxValue;
 
+    /// <summary>Gets the function that returns whether the archive hides all events that are erased.</summary>
+    public Func<bool> HidesErased { get; init; } = static () => true;
+
     // J2: A result without some events could be confirmed by another core with the same gap.
     public Coverage Check(PendingRun run)
     {
         if (find is null) return Coverage.NoArchive;
         if (find() is not { } archive || archive.Range.Last < run.End || findScheduler() is null) return Coverage.Behind;
+        if (!HidesErased()) return Coverage.Behind;
         return listGaps().Any(gap => Touches(gap, run)) ? Coverage.Gap : Coverage.Complete;
     }
 

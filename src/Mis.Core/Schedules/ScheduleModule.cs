@@ -58,7 +58,10 @@ internal sealed class ScheduleModule(LedgerModule ledger, SearchModule search) :
         {
             var tenant = core.Domain.FindTenant(name)!;
             var find = search.Archive is null ? null : new Func<Archive.EventArchive?>(() => search.ArchiveOf(tenant));
-            return new ArchiveSearcher(find, () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler);
+            return new ArchiveSearcher(find, () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler)
+            {
+                HidesErased = () => ledger.Ledger!.Redactions.AreHidden,
+            };
         }
     }
 

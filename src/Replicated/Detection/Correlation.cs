@@ -251,9 +251,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Replaces the indicator lists, also for the batches that are waiting.</summary>
     internal void ReplaceLists(ImmutableArray<IndicatorList> lists) => Prepared.Use(Prepared.Setup with { Lists = lists });
 
-    /// <summary>Makes the rules forget erased events, and the stored alarms that their erasure has deleted.</summary>
-    internal void Erase(Func<EventId, bool> isErased, IReadOnlySet<AlarmId> deleted) =>
-        _engine.Erase(isErased, deleted, Store.Has, this);
+    /// <inheritdoc cref="CorrelationEngine.Erase" path="/summary"/>
+    internal IReadOnlyList<AlarmId> Erase(Func<EventId, bool> isErased, IReadOnlySet<AlarmId> unkeyed) =>
+        _engine.Erase(isErased, unkeyed, this);
 
     /// <summary>Takes what the restored state lacks from the previous epoch: its compiled rules and its clock warnings.</summary>
     internal void TakeOver(Correlation ended)

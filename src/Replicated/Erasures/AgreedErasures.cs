@@ -21,6 +21,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>The most erasures that are listed.</summary>
     public const int MaxListed = 256;
 
+    /// <summary>The most alarms in <see cref="ErasureState.Unlinked"/>. Further ones keep their ledger entries.</summary>
+    public const int MaxUnlinked = 4_096;
+
     private const int EntriesPerLeaf = 64; // The leaves of the right edge are in the replicated state, so each must be short.
 
     private readonly DomainDescription _domain;
@@ -109,8 +112,11 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
 
     private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
 
-    private ErasureState WithDone(ErasureState state) =>
-        state with { Done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted)) };
+    private ErasureState WithDone(ErasureState state)
+    {
+        var done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted));
+        return state with { Done = done, Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done)] };
+    }
 
     private void Vote(string core, ErasurePost post)
     {
@@ -123,7 +129,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (round.Agreed.Count > 0)
         {
             _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
-            new QuoteEraser(tenant, round.Agreed).Run();
+            var leaf = _ledger.LastRedaction!.Value;
+            var unlinked = new QuoteEraser(tenant, round.Agreed).Run().Select(id => new UnlinkedAlarm($"{id}", leaf));
+            state = state with { Unlinked = [.. state.Unlinked.Concat(unlinked).Take(MaxUnlinked)] };
         }
 
         // One that repeats an earlier erasure is done only when that is.

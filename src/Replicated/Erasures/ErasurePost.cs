@@ -70,5 +70,5 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
     /// <summary>Declares the types that both the posts and the state have.</summary>
     internal static StateFormat Declare(StateFormat format) => format
         .With<BatchFinding>("sealed unsealed absent repeated misnamed")
-        .With<CoreErasure>("core hidden deleted waiting locked_until quoting_epoch");
+        .With<CoreErasure>("core hidden deleted waiting locked_until");
 }

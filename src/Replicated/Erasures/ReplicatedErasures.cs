@@ -11,13 +11,14 @@ internal static class ReplicatedErasures
 {
     // As text and as JSON, each with a copy.
     private const long ListBytes = 8L * AgreedErasures.MaxOpen * EventErasure.MaxListLength;
-    private const long RecordBytes = 4 * 1024, VoteBytes = 1024;
+    private const long RecordBytes = 4 * 1024, VoteBytes = 1024, AlarmBytes = 256;
 
     public static StateModule Create(ModuleSet provider, Func<ushort, ModuleSet?> stateOf)
     {
         var erasures = new AgreedErasures(provider.Domain, provider.Get<AgreedLedger>(), stateOf);
         var perCore = (VoteBytes * AgreedErasures.MaxOpen * AgreedErasures.Window) + (64 * ErasurePost.MaxEntries);
-        var bytes = ListBytes + (RecordBytes * AgreedErasures.MaxListed) + (perCore * provider.Domain.Replicas.Count);
+        var listed = (RecordBytes * AgreedErasures.MaxListed) + (AlarmBytes * AgreedErasures.MaxUnlinked);
+        var bytes = ListBytes + listed + (perCore * provider.Domain.Replicas.Count);
         return new(Feature.Erasure, [erasures], [], [new("erasures in progress, with their copies", bytes)]);
     }
 

@@ -54,15 +54,18 @@ internal sealed class EventSelector(int featureLevel)
     /// <param name="reader">The batch.</param>
     /// <param name="filter">The condition; null for the output of a broker.</param>
     /// <param name="messages">For a broker, a bit for each event that is a message, and optionally one for each refused one.</param>
-    public EventSelection Select(BatchReader reader, EventFilter? filter, ReadOnlySpan<byte> messages = default)
+    /// <param name="missing">The indexes of the erased events, which the batch no longer has, ascending.</param>
+    public EventSelection Select(
+        BatchReader reader, EventFilter? filter, ReadOnlySpan<byte> messages = default, ReadOnlySpan<ushort> missing = default)
     {
         _builder ??= new();
         _builder.Reset();
-        var refused = filter is null ? messages[((reader.Count + 7) / 8)..] : default;
+        var refused = filter is null ? messages[((reader.Count + missing.Length + 7) / 8)..] : default;
         var chosen = new List<ushort>();
         var index = 0;
         foreach (var view in reader)
         {
+            while (missing.BinarySearch((ushort)index) >= 0) index++;
             var belongs = filter is not null ? Passes(filter, view) : (messages[index / 8] & (1 << (index % 8))) != 0;
             var flag = !refused.IsEmpty && (refused[index / 8] & (1 << (index % 8))) != 0 ? RetainedMessage.RefusedFlag : 0;
             if (belongs && _builder.TryAdd(view)) chosen.Add((ushort)(index | flag));
@@ -70,7 +73,7 @@ internal sealed class EventSelector(int featureLevel)
         }
 
         if (chosen.Count == 0) return new(SelectedEvents.None);
-        if (chosen.Count == index && refused.IsEmpty) return new(SelectedEvents.All);
+        if (chosen.Count == index && refused.IsEmpty && missing.IsEmpty) return new(SelectedEvents.All);
         var selection = new byte[2 + (2 * chosen.Count) + _builder.Bytes];
         BinaryPrimitives.WriteUInt16LittleEndian(selection, (ushort)chosen.Count);
         for (var i = 0; i < chosen.Count; i++) BinaryPrimitives.WriteUInt16LittleEndian(selection.AsSpan(2 + (2 * i)), chosen[i]);

@@ -169,6 +169,19 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
         if (_version > 0) Json.Write(destination, new ScheduleState(_version, _runs, _rules));
     }
 
+    /// <summary>Begins the open runs anew, and fills the tables again, because their results can quote erased events.</summary>
+    internal void RunAgain()
+    {
+        var now = _correlation.AgreedTime;
+        AdoptRules(now);
+        if (!_rules.Exists(MayQuote)) return;
+        _rules = _rules.ConvertAll(rule => MayQuote(rule) ? rule with { Due = now, Open = null } : rule);
+        _version++;
+        OnChanged();
+
+        bool MayQuote(RuleRuns rule) => rule.Open is not null || Searches[rule.Id].Schedule.Into is not null;
+    }
+
     /// <inheritdoc />
     protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {

@@ -159,5 +159,20 @@ public sealed class AgreedErasureTests
         Assert.Contains(_rig.Alarms, alarm => alarm.Key[0].Value == Address);
     }
 
+    [Fact]
+    public void A_redaction_leaves_the_lookup_once_it_is_done_and_its_batch_has_expired()
+    {
+        _rig.Erase(_events);
+        var (all, leaf, after) = (_rig.Redactions, _rig.Redactions.Last!.Value, _events.Position + 1);
+        Assert.Same(all, all.Without(new RedactionExpiry(leaf - 1, _ => after).IsObsolete));
+        Assert.Same(all, all.Without(new RedactionExpiry(leaf, _ => _events.Position).IsObsolete));
+
+        var pruned = all.Without(new RedactionExpiry(leaf, _ => after).IsObsolete);
+        Assert.Empty(pruned.All);
+        Assert.Equal((leaf, all.LastAgreedAt(0)), (pruned.Last, pruned.LastAgreedAt(0)));
+        Assert.False(new RedactionExpiry(leaf, _ => after).LacksNeeded(pruned, _rig.Test.State.Domain));
+        Assert.True(new RedactionExpiry(leaf, _ => _events.Position).LacksNeeded(pruned, _rig.Test.State.Domain));
+    }
+
     private static ErasurePost Report(int core, long leaf) => new(0, [], new($"core{core}", leaf, leaf), []);
 }

@@ -112,6 +112,8 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
     /// </summary>
     private bool IsTrue(CheckpointOffer offer, ReplicaSet who)
     {
+        if (_order.Epoch.HasBareStart)
+            return !CheckpointNumber.IsBetweenEpochs(offer.Seq) && who.Count >= _domain.Quorums.OneCorrect;
         if (_order.LacksStart && !CheckpointNumber.IsBetweenEpochs(offer.Seq)) return false; // Later ones need the start.
         if (IsRepairing && (CheckpointNumber.BatchesOf(offer.Seq) < Core.BatchesHandedOn || _transfer.IsContested(offer))) return false;
         if (IsRepairing && CheckpointNumber.IsBetweenEpochs(offer.Seq)) return false;
@@ -170,6 +172,7 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
     private ReceivedState GoTo(in CheckpointOffer offer, ReadOnlyMemory<byte> state)
     {
         if (Digest.Of(state.Span) != offer.State) return ReceivedState.Forged;
+        if (_order.Epoch.HasBareStart) return _order.Epoch.BeginLater(state) ? ReceivedState.Taken : ReceivedState.NotUnderstood;
         if (_order.LacksStart) return _order.Epoch.Begin(state) ? ReceivedState.Taken : ReceivedState.NotUnderstood;
         var rest = state.Span;
         var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);

@@ -40,6 +40,7 @@ public sealed class EpochBoundary
     private SignedText? _shown; // The same, from somebody who is there already.
     private Instant? _endedAt; // When everything of the epoch was handed on here, or when others were seen in the next one.
     private Instant? _sayEnd; // When the end is said again.
+    private AgreedOrder? _bareStart; // From peers that have deleted the rest of the first state.
 
     internal EpochBoundary(IKernel kernel, TotalOrder core, BroadcastProtocol broadcast, OrderCheckpoints checkpoints)
     {
@@ -62,6 +63,12 @@ public sealed class EpochBoundary
 
     /// <summary>Gets whether an operator ended the epoch, without a cut.</summary>
     internal bool Restarts { get; private set; }
+
+    /// <summary>Gets whether it lacks the first state, but knows where the order began, so that any checkpoint will do.</summary>
+    internal bool HasBareStart => LacksStart && _bareStart is not null;
+
+    /// <summary>Gets what takes the place of the applications in a bare start.</summary>
+    private static ReadOnlySpan<byte> NoApplications => "deleted"u8;
 
     private KeptCheckpoint? EndState => _checkpoints.Store.Newest(PastEpoch.EndKey);
 
@@ -89,13 +96,14 @@ public sealed class EpochBoundary
     {
         var rest = state.Span;
         var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);
-        if (!_kernel.Applications.TryRestoreOrdered(rest)) return false;
-        foreach (var tip in agreed.Tips)
+        if (rest.SequenceEqual(NoApplications))
         {
-            _broadcast.Core.RestoreIncarnation(new(tip.Incarnation, tip.Seq, agreed.Chain, ByInitial: false));
-            _kernel.Applications.Begin(tip.Incarnation, tip.Seq, agreed.Chain);
+            _bareStart = agreed;
+            return true;
         }
 
+        if (!_kernel.Applications.TryRestoreOrdered(rest)) return false;
+        BeginStreams(agreed);
         _core.Jump(agreed);
         _checkpoints.ContinueAfter(agreed);
 
@@ -106,6 +114,56 @@ public sealed class EpochBoundary
         _kernel.Journal.RequestSnapshot();
         _broadcast.MayRun = true;
         return true;
+    }
+
+    /// <summary>Begins the epoch with a later checkpoint, after a bare start. False if it cannot be read.</summary>
+    internal bool BeginLater(ReadOnlyMemory<byte> checkpoint)
+    {
+        var rest = checkpoint.Span;
+        var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);
+        if (!_kernel.Applications.TryRestoreOrdered(rest)) return false;
+        BeginStreams(_bareStart!);
+        _core.Jump(agreed);
+        _checkpoints.ContinueAfter(agreed);
+        StoreBare(_bareStart!);
+        _kernel.Journal.RequestSnapshot();
+        _broadcast.MayRun = true;
+        return true;
+    }
+
+    /// <summary>
+    /// Replaces the first state of the epoch with a bare start, which has only the order. False while it cannot be read yet.
+    /// </summary>
+    public bool DropStartState()
+    {
+        if (_checkpoints.Store.Newest(PastEpoch.StartKey) is not { } start) return true;
+        if (start.Record > _kernel.Journal.DurableRecord) return false;
+        if (_checkpoints.Store.Read(start) is not { } state)
+        {
+            _checkpoints.Store.Withdraw(PastEpoch.StartKey); // It is damaged, so it helps no peer.
+            return true;
+        }
+
+        var rest = state.Span;
+        StoreBare(AgreedOrder.Read(_domain.Quorums, ref rest));
+        return true;
+    }
+
+    private void BeginStreams(AgreedOrder start)
+    {
+        foreach (var tip in start.Tips)
+        {
+            _broadcast.Core.RestoreIncarnation(new(tip.Incarnation, tip.Seq, start.Chain, ByInitial: false));
+            _kernel.Applications.Begin(tip.Incarnation, tip.Seq, start.Chain);
+        }
+    }
+
+    private void StoreBare(AgreedOrder start)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        start.Write(bytes);
+        bytes.Write(NoApplications);
+        StoreUnchanged(PastEpoch.StartKey, start, bytes.WrittenMemory);
     }
 
     private void StoreUnchanged(StreamIncarnation key, AgreedOrder agreed, ReadOnlyMemory<byte> state) => _checkpoints.Store.Make(

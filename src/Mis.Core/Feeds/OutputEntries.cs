@@ -1,0 +1,114 @@
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Ledger;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
+using Massif.Replicated.Formats;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>An entry of the feed as outputs get it.</summary>
+/// <param name="Entry">The entry. If it is an erased alarm, it belongs to no tenant and has no data.</param>
+/// <param name="Payload">The packed batch, or its remaining events unpacked; null if only the journal can have it.</param>
+/// <param name="Missing">The indexes of the batch's erased events, ascending; null for none.</param>
+internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte>? Payload = null, ushort[]? Missing = null);
+
+/// <summary>Reads the entries for outputs from the backlog or the feed, without what is erased (F11).</summary>
+/// <remarks>The result depends only on the original entry and the redactions, however often it was carried in between.</remarks>
+/// <param name="feed">The feed.</param>
+/// <param name="read">Returns the packed payload of a batch; null when it is not here any more.</param>
+/// <param name="featureLevel">The feature level of the domain.</param>
+internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
+{
+    /// <summary>Gets or sets the function that returns the redactions; null while the core has yet to read them.</summary>
+    public Func<Redactions?> ReadRedactions { get; set; } = static () => Redactions.Empty;
+
+    /// <summary>Gets the lowest position that the backlog or the feed's log has.</summary>
+    public ulong Low => Math.Min(feed.Log.Low, feed.Backlog.First);
+
+    /// <summary>Returns an entry without its contents, which no output accepts.</summary>
+    public static FeedEntry Blank(in FeedEntry entry) =>
+        new(entry.Head with { Tenant = DomainTenant.Nobody, UnpackedLength = 0, PayloadHash = default }, entry.Events, default);
+
+    /// <summary>Returns the record with a position, for counting; null if it is not here.</summary>
+    public FeedRecord? FindRecord(ulong position, FeedCursor cursor) =>
+        feed.Find(position, cursor) ?? feed.Backlog.Find(position, feed.LastRestart)?.Record;
+
+    /// <summary>Returns the entry at a position; null if it is not here.</summary>
+    public OutputEntry? Find(ulong position, FeedCursor cursor)
+    {
+        if (FindStored(position, cursor) is not { } stored || ReadRedactions() is not { } erased) return null;
+        if (position > erased.LastAgreedAt(stored.Entry.Head.Tenant)) return stored;
+        return stored.Entry.Head.Kind switch
+        {
+            OutputItemKind.Batch => EraseFromBatch(stored, erased.At(position)),
+            OutputItemKind.Alarm => new(EraseFromAlarm(stored.Entry, erased)),
+            _ => stored,
+        };
+    }
+
+    /// <summary>Returns whether a redaction changes the entry at a position.</summary>
+    public bool IsChanged(ulong position, FeedCursor cursor) =>
+        FindStored(position, cursor) is { } before && Find(position, cursor) is { } after
+        && (before.Entry.Head != after.Entry.Head || before.Missing?.Length != after.Missing?.Length);
+
+    /// <summary>Returns how many events, or whether an alarm, the entry at a position has lost for an output.</summary>
+    public int CountErased(ulong position, in OutputEntry found, ItemMaker maker, FeedCursor cursor)
+    {
+        if (found.Missing is { } missing) return maker.Accepts(found.Entry) ? missing.Length : 0;
+        if (found.Entry.Head is not { Kind: OutputItemKind.Alarm, Tenant: DomainTenant.Nobody }) return 0;
+        return feed.Find(position, cursor) is { } record && maker.Accepts(record[position]) ? 1 : 0;
+    }
+
+    /// <summary>Returns an entry with the payload that the journal has for it.</summary>
+    public OutputEntry WithPayload(in OutputEntry found) =>
+        found is { Payload: null, Missing: null, Entry.Head: { Kind: OutputItemKind.Batch } head }
+            ? found with { Payload = read(head.Source, head.Seq) }
+            : found;
+
+    private static FeedEntry EraseFromAlarm(in FeedEntry entry, Redactions erased)
+    {
+        var alarm = Alarm.Read(entry.Data.Span);
+        var listsErased = alarm.Events.Any(erased.IsErased);
+        if (listsErased && alarm.Events.All(erased.IsErased)) return Blank(entry);
+        var rest = listsErased ? alarm.Without(erased.IsErased, keepsAddresses: false) : alarm.WithoutInherited();
+        var data = rest.ToBytes(isDescribed: true);
+        return new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
+    }
+
+    private OutputEntry? FindStored(ulong position, FeedCursor cursor)
+    {
+        if (feed.Backlog.Find(position, feed.LastRestart) is { } carried) return carried.Entry;
+        return feed.Find(position, cursor) is { } record ? new(record[position]) : null;
+    }
+
+    private OutputEntry EraseFromBatch(OutputEntry stored, IReadOnlyList<Redaction> redactions)
+    {
+        var before = stored.Missing ?? [];
+        var own = redactions.Where(one => one.Tenant == stored.Entry.Head.Tenant);
+        var missing = new SortedSet<ushort>(before.Concat(own.SelectMany(one => one.Indexes)));
+        missing.RemoveWhere(index => index >= stored.Entry.Events);
+        if (missing.Count == before.Length) return stored;
+        if (WithPayload(stored).Payload is not { } payload) return stored with { Missing = [.. missing] };
+
+        var length = stored.Entry.Head.UnpackedLength;
+        var events = before.Length > 0
+            ? payload.Span
+            : new BatchUnpacker().Unpack(BatchFormats.At(featureLevel).Readable(payload, length).Span, length);
+        var rest = new BatchBuilder();
+        var index = (ushort)0;
+        if (BatchReader.TryOpen(events, out var reader, out _))
+        {
+            foreach (var view in reader)
+            {
+                while (Array.BinarySearch(before, index) >= 0) index++;
+                if (!missing.Contains(index) && !rest.TryAdd(view)) missing.Add(index);
+                index++;
+            }
+        }
+
+        return new(stored.Entry, rest.Count == 0 ? ReadOnlyMemory<byte>.Empty : rest.Build(), [.. missing]);
+    }
+}

@@ -1,0 +1,123 @@
+using System.Text.RegularExpressions;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Integration.Tests.BadDays;
+using static Massif.Integration.Tests.Erasures.ErasureCommands;
+
+namespace Massif.Integration.Tests.Erasures;
+
+/// <summary>A restore or recovery repeats the erasures and holds that its state lacks.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class RepeatedErasureTests
+{
+    private static readonly string[] Lines = [.. Attack("203.0.113.9", Subject, 3), .. Attack("203.0.113.10", "root", 2)];
+
+    [Fact]
+    public async Task A_restore_hides_a_tenants_erased_events_while_their_erasure_waits_for_approval()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        var it = rig.It;
+        await it.StartAllHereAsync();
+        await it.AddAcmeAsync();
+        await it.EditAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await File.WriteAllTextAsync(it.At("new.yaml"), DomainText.Of(it.Description) + "approvals:\n  erasure: {admins: 2}\n");
+        await it.EditAsync("domain", "apply", it.At("new.yaml"), "--yes");
+        await it.SendToAcmeAsync(Lines);
+        await AwaitCountAsync(it, 5);
+        await it.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+
+        var (code, proposed) = await TryAsync(it, "erase", Subject, "--reason", "Request 1", "--yes", "--tenant", "acme");
+        Assert.Equal((6, "5"), (code, await CountAsync(it)));
+        Assert.Contains("no longer find the events", await ApproveAsync(it, proposed), StringComparison.Ordinal);
+        Assert.Equal("2", await CountAsync(it));
+        await ApproveAsync(it, (await TryAsync(it, "hold", "add", "case", "--since", "1h", "--tenant", "acme")).Printed);
+
+        await rig.LoseAsync(rig.Nodes);
+        string[] restore = ["domain", "restore", rig.Backup, "--yes"];
+        var waiting = await ApproveAsync(it, (await TryAsync(it, restore)).Printed);
+        Assert.Contains("still has 3 events that had been erased", waiting, StringComparison.Ordinal);
+        Assert.Equal("2", await CountAsync(it));
+
+        await ApproveAsync(it, waiting);
+        (code, waiting) = await TryAsync(it, restore);
+        Assert.True(code == 1 && waiting.Contains("The hold case of acme is not in effect", StringComparison.Ordinal), waiting);
+        await ApproveAsync(it, waiting);
+        Assert.Contains("The domain is restored.", await it.RunAsync(restore), StringComparison.Ordinal);
+        await it.AwaitAsync("3 +done +done +Repeated", "erase", "status", "--tenant", "acme");
+        Assert.Equal("2", await CountAsync(it));
+        Assert.Contains("case", await it.InAcmeAsync("hold", "ls", "--json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_recovery_repeats_holds_and_an_erasure_whose_command_was_killed()
+    {
+        await using var it = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });
+        await it.StartAllHereAsync();
+        await it.AddAcmeAsync();
+        await it.SendToAcmeAsync(Lines);
+        await AwaitCountAsync(it, 5);
+        await it.RunAsync("domain", "backup", it.At("backup")); // It waits until the events are sealed.
+        await Wait.UntilAsync(
+            async () => (await new BackupClient(it.Client.In("acme")).GetAsync("core4", SearchApi.Archive.Path, default))
+                .As<ArchiveResponse>()?.Events >= Lines.Length,
+            () => "core4 lacks the events");
+        foreach (var node in new[] { "core4", "edge1", "acme1" }) await it.StopHereAsync(node);
+
+        // This stands for the first decision of a large erasure.
+        string[] first = ["erase", $"{Subject} source.port:40001", "--reason", "Request 1", "--yes", "--tenant", "acme"];
+        using (new TestProcess(it.At("erase.log"), [.. first, "--domain", it.Home]))
+            await it.AwaitAsync("Request 1", "erase", "status", "--tenant", "acme");
+        Assert.Contains("Events erased: 2.", await it.InAcmeAsync("erase", Subject, "--reason", "Request 1", "--yes"));
+        await it.InAcmeAsync("hold", "add", "late", "--since", "1h");
+        await it.RunAsync("hold", "add", "early", "--since", "1h");
+
+        string[] lost = ["core1", "core2", "core3"];
+        foreach (var core in lost) await it.StopHereAsync(core);
+        await it.StartHereAsync("core4");
+        string[] recover = ["domain", "recover", "--state", "core4", "--yes", .. lost.SelectMany(core => new[] { "--lost", core })];
+        var (code, printed) = (0, "");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                (code, printed) = await TryAsync(it, recover);
+                return printed.Contains("repeat them with", StringComparison.Ordinal);
+            },
+            () => printed);
+        Assert.Equal(1, code);
+        Assert.Matches(@"(?s)\(events: 1\).*\(events: 2\).*hold late of acme.*hold early of default", printed);
+
+        it.ReadDescription();
+        await it.StartHereAsync(lost);
+        await it.ReadyAsync(it.Cores);
+        await AwaitCountAsync(it, 5);
+        await it.AwaitAsync("in effect again", "domain", "recover");
+        await AwaitCountAsync(it, 2);
+        Assert.Matches("(?s)early.*late", await it.RunAsync("hold", "ls", "--tenant", "all"));
+    }
+
+    private static Task<string> AwaitCountAsync(LiveDomain it, int count) =>
+        it.AwaitAsync($"^{count}\n", "search", "Failed", "--count", "--tenant", "acme");
+
+    private static async Task<string> CountAsync(LiveDomain it) =>
+        (await it.InAcmeAsync(["search", "Failed", "--count", .. InProcess.Patient])).Trim();
+
+    private static async Task<(int Code, string Printed)> TryAsync(LiveDomain it, params string[] arguments)
+    {
+        var (code, output, error) = await it.TryAsync(arguments);
+        return (code, output + error);
+    }
+
+    /// <summary>Bob signs the proposal that a command printed, and the operator submits it. Returns what that prints.</summary>
+    private static async Task<string> ApproveAsync(LiveDomain it, string printed)
+    {
+        var file = Regex.Match(printed, "Proposal: (.*)").Groups[1].Value;
+        Assert.True(file.Length > 0, printed);
+        var bob = Path.Combine(it.Home, "clients", "bob");
+        File.Copy(Path.Combine(it.Home, "domain.yaml"), Path.Combine(bob, "domain.yaml"), overwrite: true);
+        var (code, _, error) = await InProcess.RunAsync("proposal", "sign", file, "--yes", "--domain", bob);
+        Assert.True(code == 0, error);
+        return (await TryAsync(it, "proposal", "submit", file)).Printed;
+    }
+}
