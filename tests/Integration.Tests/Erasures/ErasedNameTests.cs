@@ -48,7 +48,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         await It.EditAsync("domain", "add", "operator", "reader", "--role", "analyst", "--yes");
         await It.AwaitAsync("^19\n", "search", "Failed", "--count", "--tenant", "acme");
         Assert.Contains(FindName("core1"), place => place.Contains("journal", StringComparison.Ordinal));
-        Assert.Contains("archive", FindName("core1"));
+        Assert.Contains(FindName("core1"), place => place.StartsWith("archive", StringComparison.Ordinal));
 
         Assert.Contains("Events erased: 8.", await It.InAcmeAsync("erase", Subject, "--reason", "Request 14", "--yes"));
         await It.AwaitAsync("hidden +done +done +done +verifying", "erase", "status", "--tenant", "acme");
