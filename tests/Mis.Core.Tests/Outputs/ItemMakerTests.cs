@@ -195,7 +195,8 @@ public sealed class ItemMakerTests
     private static OutputItem? Make(string setting, OutputItemKind kind, byte[] data)
     {
         var maker = new ItemMaker(Definition(setting), (_, _) => null, featureLevel: 2);
-        Assert.True(maker.TryMake(new(new(kind, 1, default, 0, data.Length, Digest.Of(data)), 0, data), needsPayload: true, out var item));
+        var entry = new FeedEntry(new(kind, 1, default, 0, data.Length, Digest.Of(data)), 0, data);
+        Assert.True(maker.TryMake(entry, needsPayload: true, out var item));
         return item;
     }
 

@@ -39,7 +39,8 @@ public sealed class OutputSessionTests
 
         var kernel = new ReplicaKernel(new(domain, new(0), null!, null!, null!, _links, disk, 1 << 26, 5, static () => 1, new()));
         var definition = OutputList.Parse("outputs", Output, new())!.Outputs[0];
-        _session = new(kernel, _feed, definition, new(1, 1), start: 0, new(definition, Read, domain.FeatureLevel));
+        var entries = new OutputEntries(_feed, Read, domain.FeatureLevel);
+        _session = new(kernel, _feed, definition, new(1, 1), start: 0, new(definition, Read, domain.FeatureLevel), entries);
     }
 
     [Fact]
