@@ -17,14 +17,16 @@ public sealed class AddressLimit(IReadOnlyList<IPNetwork> allowed)
     private static readonly IPNetwork[] InternalV6 = Parse("2001::/23", "2001:db8::/32", "2002::/16", "3fff::/20");
 
     /// <summary>Returns whether an output may connect to an address.</summary>
-    public bool Allows(IPAddress address)
+    /// <param name="address">The address.</param>
+    /// <param name="attached">The networks of the gateway's interfaces, which are internal even if their addresses are global.</param>
+    public bool Allows(IPAddress address, IReadOnlyList<IPNetwork>? attached = null)
     {
         ArgumentNullException.ThrowIfNull(address);
         var plain = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
         var isPublic = plain.AddressFamily == GlobalV6.BaseAddress.AddressFamily
             ? GlobalV6.Contains(plain) && !IsIn(InternalV6)
             : !IsIn(InternalV4);
-        return isPublic || IsIn(allowed);
+        return (isPublic && !IsIn(attached ?? [])) || IsIn(allowed);
 
         bool IsIn(IEnumerable<IPNetwork> networks) => networks.Any(network => network.Contains(plain));
     }

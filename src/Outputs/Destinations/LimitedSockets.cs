@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Massif.Contracts;
 
@@ -18,7 +19,8 @@ internal static class LimitedSockets
         }
 
         var addresses = IPAddress.TryParse(host, out var literal) ? [literal] : await Dns.GetHostAddressesAsync(host, cancel);
-        if (Array.FindAll(addresses, limit.Allows) is not [_, ..] allowed)
+        var attached = ListAttachedNetworks();
+        if (Array.FindAll(addresses, address => limit.Allows(address, attached)) is not [_, ..] allowed)
             throw new SocketException((int)SocketError.AccessDenied, "it is an internal address, which the provider has not allowed");
         await socket.ConnectAsync(allowed, port, cancel);
     }
@@ -38,4 +40,12 @@ internal static class LimitedSockets
             throw;
         }
     }
+
+    // The constructor clears the bits of the host.
+    private static List<IPNetwork> ListAttachedNetworks() =>
+    [
+        .. NetworkInterface.GetAllNetworkInterfaces()
+            .SelectMany(link => link.GetIPProperties().UnicastAddresses)
+            .Select(own => new IPNetwork(own.Address, own.PrefixLength)),
+    ];
 }

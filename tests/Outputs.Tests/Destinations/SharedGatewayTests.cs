@@ -1,5 +1,8 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -66,6 +69,39 @@ public sealed class SharedGatewayTests
         Assert.Equal(0, receiver.Available);
     }
 
+    [Theory]
+    [InlineData("kind: webhook, url: 'https://localhost:PORT/x'", "events")]
+    [InlineData("kind: mail, address: soc@example.org, server: 'localhost:PORT', tls: tls", "incidents")]
+    public async Task A_certificate_cannot_make_the_gateway_fetch_its_issuer(string to, string send)
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        using var issuerHost = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        issuerHost.Start();
+        using var certificate = WithMissingIssuer($"http://{issuerHost.LocalEndpoint}/ca.crt");
+        var output = Parse(to.Replace("PORT", $"{((IPEndPoint)server.LocalEndpoint).Port}", StringComparison.Ordinal), send);
+        var attempt = OutputTest.RunAsync(output, TimeProvider.System, new([IPNetwork.Parse("127.0.0.0/8")]), default);
+
+        await using var tls = new SslStream(new NetworkStream(await server.AcceptSocketAsync(), ownsSocket: true));
+        var context = SslStreamCertificateContext.Create(certificate, null, offline: true);
+        await tls.AuthenticateAsServerAsync(new SslServerAuthenticationOptions { ServerCertificateContext = context })
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
+        var refusal = await Assert.ThrowsAsync<DestinationException>(() => attempt);
+        Assert.False(issuerHost.Pending());
+        Assert.Contains("not signed by a CA", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_networks_of_the_gateway_are_internal_although_their_addresses_are_global()
+    {
+        var neighbor = IPAddress.Parse("2600:1f00::7");
+        IPNetwork[] attached = [new(IPAddress.Parse("2600:1f00::5"), 64)];
+        Assert.True(new AddressLimit([]).Allows(neighbor));
+        Assert.False(new AddressLimit([]).Allows(neighbor, attached));
+        Assert.True(new AddressLimit([new(neighbor, 128)]).Allows(neighbor, attached));
+    }
+
     // These definitions are only checked, and nothing connects.
     [Theory]
     [InlineData("kind: webhook, url: 'http://10.0.0.5/'", "10.0.0.5 is an internal address")]
@@ -89,6 +125,18 @@ public sealed class SharedGatewayTests
         var actual = SharedGatewayRules.ErrorIn(Parse(to), Acme with { OutputNetworks = [IPNetwork.Parse("10.7.0.0/16")] });
         if (error is null) Assert.Null(actual);
         else Assert.Contains(error, actual, StringComparison.Ordinal);
+    }
+
+    private static X509Certificate2 WithMissingIssuer(string issuerUrl)
+    {
+        using var issuer = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(null, [issuerUrl]));
+        var now = TimeProvider.System.GetUtcNow();
+        using var signed = request.Create(
+            new X500DistinguishedName("CN=Missing"), X509SignatureGenerator.CreateForECDsa(issuer), now.AddDays(-1), now.AddDays(1), [1]);
+        return signed.CopyWithPrivateKey(key);
     }
 
     private static string? ErrorIn(string to) => SharedGatewayRules.ErrorIn(Parse(to), Acme);

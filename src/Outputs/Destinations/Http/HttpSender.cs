@@ -49,7 +49,11 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
             SslOptions = _server.Options(HttpSecrets.Certificate(settings)),
         };
         if (limit is not null)
+        {
+            handler.SslOptions.CertificateChainPolicy ??= ServerCheck.OfflinePolicy();
             handler.ConnectCallback = (to, cancel) => LimitedSockets.OpenAsync(to.DnsEndPoint.Host, to.DnsEndPoint.Port, limit, cancel);
+        }
+
         _client = HttpClients.Create(Timeout.InfiniteTimeSpan, handler);
         HttpSecrets.Add(_client.DefaultRequestHeaders, settings, tokenWord);
     }

@@ -16,6 +16,11 @@ internal sealed class ServerCheck(string host, string? caFile)
     /// <summary>Gets the name that <see cref="Options"/> requires of the certificate in place of the host; null for the host.</summary>
     public string? ServerName { get; init; }
 
+    /// <summary>Returns a policy with the authorities of the system that fetches nothing.</summary>
+    /// <remarks>Otherwise the runtime gets missing issuers from any URL in the certificate, past a tenant's address limit.</remarks>
+    public static X509ChainPolicy OfflinePolicy() =>
+        new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
+
     /// <summary>Returns the settings of TLS.</summary>
     /// <exception cref="DestinationException">The file with the authorities cannot be used.</exception>
     public SslClientAuthenticationOptions Options(X509Certificate2? own)
@@ -56,12 +61,8 @@ internal sealed class ServerCheck(string host, string? caFile)
 
     private static X509ChainPolicy Policy(string file)
     {
-        var policy = new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-            DisableCertificateDownloads = true,
-        };
+        var policy = OfflinePolicy();
+        policy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         policy.CustomTrustStore.AddRange(HttpSecrets.Authorities(file));
         return policy;
     }

@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Net.Sockets;
 using MailKit;
 using MailKit.Net.Smtp;
@@ -25,7 +26,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         using var timeout = new CancellationTokenSource(options.Timeout, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         var server = new ServerCheck(options.Server, options.CaFile);
-        using var client = new Client { CheckCertificateRevocation = false };
+        using var client = new Client(isLimited: limit is not null) { CheckCertificateRevocation = false };
         client.ServerCertificateValidationCallback = (_, certificate, chain, errors) => server.Accept(certificate, chain, errors);
         try
         {
@@ -112,9 +113,17 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
     };
 
     /// <summary>One wrong address must not keep the mail from the others.</summary>
-    private sealed class Client : SmtpClient
+    private sealed class Client(bool isLimited) : SmtpClient
     {
         public List<string> Refused { get; } = [];
+
+        protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
+            string host, RemoteCertificateValidationCallback remoteCertificateValidationCallback)
+        {
+            var tls = base.GetSslClientAuthenticationOptions(host, remoteCertificateValidationCallback);
+            if (isLimited) tls.CertificateChainPolicy = ServerCheck.OfflinePolicy();
+            return tls;
+        }
 
         protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
             Refused.Add($"{mailbox.Address}: {response.Response}");
