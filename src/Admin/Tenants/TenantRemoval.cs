@@ -102,7 +102,9 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         var remains = new List<string>();
         var keyring = TenantKeyring.In(session.Home);
         Attempt(keyring.Path, () => keyring.Destroy(name));
-        foreach (var backup in TenantKeyBackup.KnownIn(session.Home))
+        List<TenantKeyBackup> backups = [];
+        Attempt($"the backups that {TenantKeyBackup.ListIn(session.Home)} lists", () => backups = TenantKeyBackup.KnownIn(session.Home));
+        foreach (var backup in backups)
         {
             Attempt(backup.Path, () => backup.Destroy(name));
             if (backup.Exists) continue;

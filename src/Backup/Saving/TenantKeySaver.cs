@@ -25,6 +25,7 @@ internal sealed class TenantKeySaver(DomainSession session, BackupOptions option
         if (hasTenants)
         {
             RequireApart();
+            RequireChoiceBesideMount();
             Use(() => _backup.Claim(session.Domain.Name, recipients));
             TryInHome(() => _backup.RecordIn(session.Home), $"massif tenant rm will not find {_backup.Path}");
             keys = await new TenantKeySupply(session) { Known = _backup.Read(identities: null) }.EnsureAsync(cancel);
@@ -50,6 +51,14 @@ internal sealed class TenantKeySaver(DomainSession session, BackupOptions option
     {
         if (!$"{_backup.Path}/".StartsWith($"{options.Directory}/", StringComparison.Ordinal)) return;
         throw new BackupException($"--tenant-keys must be outside {options.Directory}, so that no copy of the backup has the keys");
+    }
+
+    // The default place would be on this machine's own disk, and be lost with it.
+    private void RequireChoiceBesideMount()
+    {
+        if (options.TenantKeys is not null || !DriveInfo.GetDrives().Any(drive => drive.Name == options.Directory)) return;
+        throw new BackupException($"{options.Directory} is a mount point, so the tenants' keys would stay on this machine. "
+            + "Pass --tenant-keys with a directory on other storage");
     }
 
     private async Task DestroyRemovedAsync(VotingClient client, CancellationToken cancel)
