@@ -3937,6 +3937,9 @@ components:
           type: integer
           description: The number of damaged blocks and lost files that the core has not replaced yet. Absent at feature level
             1.
+        withheld_events:
+          type: integer
+          description: The number of events that a restore hides, and that no erasure covers. Absent if none.
         restore_error:
           type: string
           description: Why the backup that the core should restore from cannot be used. Absent if it can.

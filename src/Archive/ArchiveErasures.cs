@@ -45,6 +45,9 @@ public sealed class ArchiveErasures : IFileHost
     /// <summary>Gets the erased events.</summary>
     public ErasedSet Current => Known.Current;
 
+    /// <summary>Gets the number of events that <see cref="Withhold"/> hides, and that no erasure covers.</summary>
+    public int WithheldCount => Known.WithheldCount;
+
     /// <summary>Gets the position before which all events have expired. Earlier erasures are forgotten.</summary>
     public ulong FirstNeeded => Volatile.Read(ref _firstNeeded);
 
@@ -77,7 +80,7 @@ public sealed class ArchiveErasures : IFileHost
         if (!Known.Withheld.IsEmpty && erased.Includes(Known.Withheld)) Known.Withhold(ErasedSet.Empty);
     }
 
-    /// <summary>Hides events from searches before a restore uploads them, until their erasure has been repeated.</summary>
+    /// <summary>Hides events from searches before a restore uploads them, until they are erased or the epoch ends.</summary>
     /// <remarks>It ignores the positions at which the archive has events, because only a decision may hide those.</remarks>
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
     public void Withhold(ErasedSet events)
@@ -88,6 +91,14 @@ public sealed class ArchiveErasures : IFileHost
         var missing = events.Events.GroupBy(one => one.Position).Where(batch => view.Read(batch.Key).Count == 0);
         Known.Withhold(Known.Withheld.Union(ErasedSet.Of(missing.SelectMany(batch => batch))));
         _cache.Clear();
+    }
+
+    /// <summary>Shows the withheld events again if an epoch is later than that of the last restart.</summary>
+    /// <exception cref="IOException">The disk cannot be read or written.</exception>
+    public void BeginEpoch(uint epoch)
+    {
+        using var scope = _setting.EnterScope();
+        if (!Known.Withheld.IsEmpty && epoch > RestartFile.Read(_archive.Options.Directory)) EndWithholding();
     }
 
     /// <summary>Computes <see cref="FirstNeeded"/> again, and returns it. It falls if the retention has grown.</summary>
@@ -165,13 +176,19 @@ public sealed class ArchiveErasures : IFileHost
     {
         using var scope = _setting.EnterScope();
         Set(Current.Between(0, position));
-        if (Known.Withheld.Overlaps(position + 1, ulong.MaxValue)) Known.Withhold(Known.Withheld.Between(0, position));
+        if (!Known.Withheld.IsEmpty) EndWithholding(); // They are from an earlier restore.
     }
 
     /// <summary>Closes the files that have been replaced.</summary>
     internal void Close()
     {
         while (_replaced.TryDequeue(out var old)) old.File.Dispose();
+    }
+
+    private void EndWithholding()
+    {
+        Known.Withhold(ErasedSet.Empty);
+        _cache.Clear();
     }
 
     private void Change(Action change) => _archive.Change(() =>

@@ -139,3 +139,24 @@
       find: 'redaction.Position < FirstNeededOf'
       replace: 'redaction.Position <= FirstNeededOf'
   test: AgreedErasureTests.A_redaction_leaves_the_lookup_once_it_is_done_and_its_batch_has_expired
+
+- name: The first state is dropped before the other cores have begun
+  patches:
+    - file: src/Reb/Protocols/Order/EpochBoundary.cs
+      find: 'start.Offer.Chain == _core.Agreed.Chain'
+      replace: 'start.Offer.Chain == default'
+  test: BareStartTests.The_only_core_with_the_first_state_keeps_it_until_the_new_cores_have_begun
+
+- name: One peer chooses the checkpoint after a bare start
+  patches:
+    - file: src/Reb/Protocols/Order/CheckpointTransfer.cs
+      find: '!CheckpointNumber.IsBetweenEpochs(offer.Seq) && who.Count >= _domain.Quorums.OneCorrect'
+      replace: '!CheckpointNumber.IsBetweenEpochs(offer.Seq) && who.Count >= 1'
+  test: BareStartTests.A_core_that_was_down_begins_with_a_later_checkpoint_that_two_peers_offer
+
+- name: Withheld events stay hidden after the epoch of their restore
+  patches:
+    - file: src/Archive/ArchiveErasures.cs
+      find: 'epoch > RestartFile.Read('
+      replace: 'epoch > 1 + RestartFile.Read('
+  test: FileErasureTests.Withheld_events_are_counted_until_they_are_erased_and_return_with_the_next_epoch

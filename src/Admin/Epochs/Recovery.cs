@@ -54,6 +54,14 @@ internal static class Recovery
         return await RestartAsync(session, client, states, chosen, options, cancel);
     }
 
+    /// <summary>Returns whether enough cores have their votes, so that nothing has to be restarted.</summary>
+    public static async Task<bool> HasQuorumAsync(DomainSession session, RecoveryOptions options, CancellationToken cancel)
+    {
+        using var client = new RestartClient(session.Client);
+        var answers = await AskAsync(client, options.Without, cancel);
+        return answers.Count(answer => answer.HasVotes) >= session.Domain.Quorums.Intersecting;
+    }
+
     private static async Task<ChangeResult> RestartAsync(
         DomainSession session,
         RestartClient client,

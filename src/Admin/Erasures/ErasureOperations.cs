@@ -60,13 +60,11 @@ internal static class ErasureOperations
         {
             var errors = new ConfigErrors();
             if (EventErasure.Parse(part.ToText(), errors) is null) throw Failure.OfRequest(errors);
-            var last = state.Erasures.Select(one => one.Entry).DefaultIfEmpty().Max();
+            var last = LastEntryOf(state);
             await context.DecideAsync(DecisionKind.Erasure, part.ToText(), cancel);
             state = await AwaitAsync(
-                context, now => now.Erasures.Any(IsPart) && now.Erasures.All(one => one.Pending == 0), cancel);
-            entries.Add(state.Erasures.First(IsPart).Entry);
-
-            bool IsPart(ErasureRecord one) => one.Entry > last && (one.Reason, one.Events) == (part.Reason, part.Events);
+                context, now => Find(now, part, last) is not null && now.Erasures.All(one => one.Pending == 0), cancel);
+            entries.Add(Find(state, part, last)!.Entry);
         }
 
         var made = (await context.AwaitHiddenAsync(cancel)).Erasures.Where(one => entries.Contains(one.Entry)).ToList();
@@ -74,14 +72,23 @@ internal static class ErasureOperations
         return made;
     }
 
-    /// <summary>Waits until the cores hide the events of an erasure that was submitted as a proposal, and returns it.</summary>
-    public static async Task<ErasureRecord> AwaitErasureAsync(
-        this OperationContext context, EventErasure request, CancellationToken cancel)
-    {
-        await AwaitAsync(context, now => now.Erasures.Any(IsIt), cancel);
-        return (await context.AwaitHiddenAsync(cancel)).Erasures.Last(IsIt);
+    /// <summary>Returns the entry of the newest erasure; 0 for none.</summary>
+    public static long LastEntryOf(ErasuresResponse state) => state.Erasures.Select(one => one.Entry).DefaultIfEmpty().Max();
 
-        bool IsIt(ErasureRecord one) => (one.Reason, one.Events) == (request.Reason, request.Events);
+    /// <summary>Returns the record of a request that was decided after an entry; null if it is not listed.</summary>
+    /// <remarks>The parts of a large erasure can have the same reason and number of events.</remarks>
+    public static ErasureRecord? Find(ErasuresResponse state, EventErasure request, long after) =>
+        state.Erasures.LastOrDefault(one => one.Entry > after && (one.Reason, one.Events) == (request.Reason, request.Events));
+
+    /// <summary>Waits until the cores hide the events of a request that was submitted after an entry, and returns it.</summary>
+    public static async Task<ErasureRecord> AwaitErasureAsync(
+        this OperationContext context, EventErasure request, long after, CancellationToken cancel)
+    {
+        var faults = context.Cores.Options.Faults;
+        var state = await AwaitAsync(
+            context, now => Find(now, request, after) is { } one && now.StageOf(one, faults) != ErasureStage.Verifying, cancel);
+        await context.AwaitHiddenAsync(cancel);
+        return Find(state, request, after)!;
     }
 
     /// <summary>Fails if the cores have refused any event of some erasures.</summary>

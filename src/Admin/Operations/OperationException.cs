@@ -25,6 +25,9 @@ internal sealed class OperationException(FailureKind kind, params IReadOnlyList<
     /// <summary>Gets the file of the proposal that the operation wrote.</summary>
     public string? Proposal { get; init; }
 
+    /// <summary>Gets the lines and the file of the proposal, for a caller that shows the failure and continues.</summary>
+    public IEnumerable<string> LinesWithProposal => Proposal is null ? lines : [.. lines, $"Proposal: {Proposal}"];
+
     /// <summary>Returns the same failure with one more line.</summary>
     public OperationException With(string line) => new(kind, [.. lines, line]) { Proposal = Proposal };
 }

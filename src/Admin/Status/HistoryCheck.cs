@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>Checks that f + 1 cores have the replicated state, and that no history is lost.</summary>
+/// <summary>Checks that f + 1 cores have the replicated state, and that no history is lost or hidden.</summary>
 internal sealed class HistoryCheck : StateCheck
 {
     private const string Restore = "massif domain restore DIR";
@@ -26,6 +26,14 @@ internal sealed class HistoryCheck : StateCheck
             yield return Finding.Problem(
                 "fewer than f + 1 cores have the state of the domain", $"start the others; if all have lost their data: {Restore}");
             yield break;
+        }
+
+        foreach (var (core, report) in domain.Answers)
+        {
+            if (report.Archive?.WithheldEvents is not (> 0 and var events)) continue;
+            yield return Finding.Problem(
+                FormattableString.Invariant($"{core}: events that a restore hides from searches without an erasure: {events}"),
+                $"to erase them, repeat the restore: {Restore}. Otherwise, the next change of the domain shows them again");
         }
 
         if (domain.Status.LossError is { } loss)

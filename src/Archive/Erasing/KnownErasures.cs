@@ -39,6 +39,9 @@ internal sealed class KnownErasures
     /// <summary>Gets the events that only searches leave out, because their erasure is yet to be repeated.</summary>
     public ErasedSet Withheld { get; private set; }
 
+    /// <summary>Gets how many of those are not erased.</summary>
+    public int WithheldCount => Math.Max(0, _hidden.Count - _current.Count);
+
     /// <summary>Replaces the withheld events, and stores them.</summary>
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public void Withhold(ErasedSet withheld)
@@ -54,7 +57,7 @@ internal sealed class KnownErasures
     public bool Set(ErasedSet erased)
     {
         if (erased.Bytes.SequenceEqual(_current.Bytes)) return false;
-        _current = erased;
+        _current = erased; // First, so that erased events never count as withheld.
         _hidden = erased.Union(Withheld);
         _hasUnsavedSet = _hasUnsavedMarks = true;
         return true;

@@ -1,36 +1,38 @@
 using Massif.Admin;
-using Massif.Client;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
-using Massif.Storage;
 using static System.FormattableString;
 
 namespace Massif.Backup;
 
 /// <summary>A <see cref="Recovery"/> that also repeats the erasures and holds that its state lacks.</summary>
-/// <remarks>A file in the domain directory says that some are due, so that the same command continues.</remarks>
+/// <remarks>They stay due, also across further recoveries, until the same command finds cores that can decide.</remarks>
 /// <param name="session">The domain.</param>
 internal sealed class DomainRecovery(DomainSession session)
 {
-    private const string Again = "When the cores are running, repeat them with: massif domain recover";
+    private readonly PendingRecoveries _pending = new(session.Home);
 
-    private readonly string _path = Path.Combine(session.Home, "recovery.pending");
+    private string Again =>
+        $"They are noted in {_pending.FilePath}. When the cores are running, repeat them with: massif domain recover";
 
     /// <summary>Restarts the domain, or continues after an earlier run.</summary>
     /// <exception cref="OperationException">The domain has not restarted, or an erasure or a hold is still due.</exception>
     public async Task<ChangeResult> RunAsync(RecoveryOptions options, CancellationToken cancel)
     {
-        if (await FindBegunAsync(cancel) is not null)
+        var earlier = await FindBegunAsync(cancel);
+        if (earlier.Count > 0)
         {
-            using var client = new RestartClient(session.Client);
-            await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel);
-            await FinishAsync(hasNewCores: false, cancel);
-            return new();
+            if (await Recovery.HasQuorumAsync(session, options, cancel))
+            {
+                await FinishAsync(hasNewCores: false, cancel);
+                return new();
+            }
+
+            session.Say($"The erasures and holds in {_pending.FilePath} remain due, because too few cores can vote.");
         }
 
-        var result = await Recovery.RunAsync(session, options with { OnState = NoteLater }, cancel);
-        if (await FindBegunAsync(cancel) is null) return result;
+        var result = await Recovery.RunAsync(session, options with { OnState = bytes => NoteLater(earlier, bytes) }, cancel);
+        if (await FindBegunAsync(cancel) is []) return result;
         foreach (var line in result.Lines) session.Show(line);
         await FinishAsync(hasNewCores: options.Lost.Count + options.Without.Count > 0, cancel);
         return new();
@@ -42,38 +44,46 @@ internal sealed class DomainRecovery(DomainSession session)
     /// <exception cref="OperationException">An erasure or a hold is still due.</exception>
     public async Task FinishAsync(bool hasNewCores, CancellationToken cancel)
     {
-        if (await FindBegunAsync(cancel) is not { } pending) return;
-        if (hasNewCores) throw Failure.NotDone([.. pending.Later, Again]);
+        if (await FindBegunAsync(cancel) is not [_, ..] begun) return;
+        var due = begun.SelectMany(one => one.Later);
+        if (hasNewCores) throw Failure.NotDone([.. due, Again]);
+        session.StopIfDryRun("repeat the later erasures and holds");
         try
         {
-            var later = new LaterDecisions(session, pending.State);
+            var later = new LaterDecisions(session, [.. begun.Select(one => one.State)]);
             await later.BeginAsync(cancel);
             if (!await later.FinishAsync(cancel)) throw Failure.NotDone();
         }
         catch (IOException failure)
         {
-            throw Failure.NotDone([.. pending.Later, $"They cannot be repeated yet: {failure.Message}.", Again]);
+            throw Failure.NotDone([.. due, $"They cannot be repeated yet: {failure.Message}.", Again]);
         }
 
-        File.Delete(_path);
+        _pending.Write([]);
         session.Show("The later erasures and holds are in effect again.");
     }
 
-    private async Task<Pending?> FindBegunAsync(CancellationToken cancel) =>
-        File.Exists(_path) && ApiJson.TryRead<Pending>(await File.ReadAllBytesAsync(_path, cancel)) is { } pending
-        && await PendingRestore.HasBegunAsync(session, pending.Epoch, pending.Hash, cancel)
-            ? pending
-            : null;
+    private async Task<List<PendingRecovery>> FindBegunAsync(CancellationToken cancel)
+    {
+        List<PendingRecovery> all = [.. _pending.Read()];
+        if (all is [.., { HasBegun: false } last] && await PendingRestore.HasBegunAsync(session, last.Epoch, last.Hash, cancel))
+        {
+            all[^1] = last with { HasBegun = true };
+            if (!session.IsDryRun) _pending.Write(all);
+        }
 
-    private void NoteLater(ReadOnlyMemory<byte> bytes)
+        return all.FindAll(one => one.HasBegun);
+    }
+
+    private void NoteLater(List<PendingRecovery> earlier, ReadOnlyMemory<byte> bytes)
     {
         if (!session.Domain.Has(Feature.Erasure)) return;
-        session.Say("Later erasures and holds are repeated only if this domain directory has recorded them.");
         try
         {
             if (FindLater(bytes) is not { Later.Count: > 0 } pending) return;
             foreach (var line in pending.Later) session.Say(line);
-            if (!session.IsDryRun) AtomicFile.Write(_path, ApiJson.Write(pending));
+            session.Say("Later erasures and holds are repeated only if this domain directory has recorded them.");
+            if (!session.IsDryRun) _pending.Write([.. earlier, pending]);
         }
         catch (IOException failure)
         {
@@ -81,13 +91,16 @@ internal sealed class DomainRecovery(DomainSession session)
         }
     }
 
-    private Pending? FindLater(ReadOnlyMemory<byte> bytes)
+    private PendingRecovery? FindLater(ReadOnlyMemory<byte> bytes)
     {
+        var (savedErasures, savedHolds) = (new SavedErasures(session.Home), new SavedHolds(session));
+        if (savedErasures.Read(DateTimeOffset.UnixEpoch) is [] && savedHolds.Read(DateTimeOffset.UnixEpoch) is []) return null;
+
         var rest = bytes.Span;
         var order = AgreedOrder.Read(session.Domain.Quorums, ref rest);
         var time = DateTimeOffset.UnixEpoch.AddTicks(order.Time / TimeSpan.NanosecondsPerTick);
-        var notes = new SavedErasures(session.Home).Read(time);
-        var holds = new SavedHolds(session).Read(time).FindAll(saved => saved.Hold.Time > time);
+        var notes = savedErasures.Read(time);
+        var holds = savedHolds.Read(time).FindAll(saved => saved.Hold.Time > time);
         if (notes.Count + holds.Count == 0) return null;
 
         var point = new SavedState(session.Domain, bytes).Point;
@@ -98,10 +111,4 @@ internal sealed class DomainRecovery(DomainSession session)
         var state = new ResumedState(point, time, (ulong)point.Position);
         return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing]);
     }
-
-    /// <param name="Epoch">The epoch that the recovery ends.</param>
-    /// <param name="Hash">The hash of the state with which the next one begins.</param>
-    /// <param name="State">That state.</param>
-    /// <param name="Later">A sentence for each erasure and hold that it lacks.</param>
-    private sealed record Pending(uint Epoch, string Hash, ResumedState State, IReadOnlyList<string> Later);
 }

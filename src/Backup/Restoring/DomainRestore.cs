@@ -91,7 +91,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             .ToDictionary(tenant => tenant.Name, tenant => newer.PlanFor(backup.Manifest, tenant.Name));
         var manifest = backup.Manifest;
         var state = new ResumedState(manifest.Point, manifest.Attestation.Time, plan.LastPosition, manifest.Redactions);
-        var later = new LaterDecisions(session, state);
+        new PendingRecoveries(session.Home).ForgetAfter(state.Time);
+        var later = new LaterDecisions(session, [state]);
         var hasEvents = await UploadAsync(later);
         var isErased = await later.FinishAsync(cancel);
         if (later.HasLateHolds) hasEvents = await UploadAsync(null); // The cores may have refused held events as expired.

@@ -12,8 +12,8 @@ namespace Massif.Backup;
 
 /// <summary>Repeats in a restored or recovered domain the later erasures that its ledger lacks.</summary>
 /// <param name="session">The domain, whose directory has recorded them.</param>
-/// <param name="state">The state with which it has begun.</param>
-internal sealed class ErasureReplay(DomainSession session, ResumedState state)
+/// <param name="states">The states with which it has begun again.</param>
+internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<ResumedState> states)
 {
     private const string Reason = "Repeated after a restore or recovery";
     private const long Second = 1_000_000_000;
@@ -22,15 +22,15 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
     private static readonly long MaxSpoolNanoseconds = TimeSpan.FromDays(7).Ticks * TimeSpan.NanosecondsPerTick;
 
     private readonly Dictionary<string, List<ErasedEvents>> _due = []; // By tenant.
-    private int _unmatched;
+    private readonly HashSet<(ulong Position, int Index)> _unmatched = [];
 
     /// <summary>Finds the events that the ledger has not erased. The cores need not have them yet.</summary>
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
     public async Task FindDueAsync(CancellationToken cancel)
     {
-        var notes = new SavedErasures(session.Home).Read(state.Time);
-        if (notes.Count == 0) return;
-        foreach (var own in (await FindDueAsync(notes, cancel)).GroupBy(one => one.Tenant, one => one.Events))
+        var due = new List<(int Tenant, ErasedEvents Events)>();
+        foreach (var state in states) due.AddRange(await FindDueAsync(state, cancel));
+        foreach (var own in due.GroupBy(one => one.Tenant, one => one.Events))
         {
             // A tenant that is newer than the backup has no events.
             if (session.Domain.TenantAt((ushort)own.Key) is not { IsRemoved: false } tenant) continue;
@@ -47,10 +47,11 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
         return saved.Hold.Covers(ErasedEvents.ChannelOnHold(batch.Channel), last - MaxSpoolNanoseconds, last);
     });
 
-    /// <summary>Has the cores hide those events from searches before they get them.</summary>
+    /// <summary>Has the cores hide those events from searches before they get them, until the epoch ends.</summary>
     /// <exception cref="BackupException">Too few cores do.</exception>
     public async Task WithholdAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
     {
+        if (session.Domain.RestartState is null) return; // The cores refuse it in a later epoch.
         foreach (var (tenant, batches) in _due)
         {
             var own = new BackupClient(tenant == DomainTenant.DefaultName ? client : client.In(tenant));
@@ -70,9 +71,9 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
     {
         var isDone = true;
         foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
-        if (_unmatched == 0) return isDone;
-        session.Say($"WARNING: {BackupSummary.Count(_unmatched, "event was", "events were")} erased after another restore or "
-            + "recovery, and no seal shows whether the domain has them. Search for them, and erase them again.");
+        if (_unmatched.Count == 0) return isDone;
+        session.Say($"WARNING: {BackupSummary.Count(_unmatched.Count, "event was", "events were")} erased after another restore "
+            + "or recovery, and no seal shows whether the domain has them. Search for them, and erase them again.");
         return isDone;
     }
 
@@ -82,8 +83,10 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
         return batches?.FirstOrDefault(one => one.Position == position);
     }
 
-    private async Task<List<(int Tenant, ErasedEvents Events)>> FindDueAsync(List<ErasureNote> notes, CancellationToken cancel)
+    private async Task<List<(int Tenant, ErasedEvents Events)>> FindDueAsync(ResumedState state, CancellationToken cancel)
     {
+        var notes = new SavedErasures(session.Home).Read(state.Time);
+        if (notes.Count == 0) return [];
         using var client = session.Connect();
         var ledger = new LedgerClient(client, session.Domain);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
@@ -95,7 +98,7 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
             {
                 var indexes = one.Indexes.Except(done.At(one.Position).SelectMany(earlier => earlier.Indexes)).ToList();
                 if (indexes.Count == 0) continue;
-                if (note.Origin != state.Point.Origin && !await IsSameBatchAsync(reader, one, cancel)) continue;
+                if (note.Origin != state.Point.Origin && !await IsSameBatchAsync(state, reader, one, cancel)) continue;
                 var second = one.Batch?.Time / Second ?? note.Time.ToUnixTimeSeconds();
                 due.Add((note.Tenant, new(one.Position, one.Channel, second, [.. indexes])));
             }
@@ -105,14 +108,15 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
     }
 
     // Under another origin, the position may have had other events.
-    private async Task<bool> IsSameBatchAsync(LedgerReader reader, Redaction erased, CancellationToken cancel)
+    private async Task<bool> IsSameBatchAsync(ResumedState state, LedgerReader reader, Redaction erased, CancellationToken cancel)
     {
         if (erased.Batch is { } batch && await FindSealedAsync(reader, erased.Position, cancel) is { } restored)
             return (batch.Batch, batch.Time) == (restored.Batch, restored.Time);
 
         // A batch that was ordered after the backup is not in it.
         var isLater = erased.Batch?.Time / Second > state.Time.ToUnixTimeSeconds();
-        if (!isLater || erased.Position > (ulong)state.Point.Position) _unmatched += erased.Indexes.Length;
+        if (!isLater || erased.Position > (ulong)state.Point.Position)
+            _unmatched.UnionWith(erased.Indexes.Select(index => (erased.Position, (int)index)));
         return false;
     }
 
@@ -128,7 +132,7 @@ internal sealed class ErasureReplay(DomainSession session, ResumedState state)
         }
         catch (OperationException failure)
         {
-            foreach (var line in failure.Lines) session.Say(line);
+            foreach (var line in failure.LinesWithProposal) session.Say(line);
             session.Say($"The domain still has {events} that had been erased. Resolve that, and run this command again.");
             return false;
         }

@@ -14,11 +14,11 @@ internal sealed record ResumedState(BackupPoint Point, DateTimeOffset Time, ulon
 /// <summary>Repeats the holds and erasures that a domain had after the state with which it has begun again.</summary>
 /// <remarks>Holds come first, so that nothing expires. Only one that would refuse an earlier erasure comes after that.</remarks>
 /// <param name="session">The domain, whose directory has recorded them.</param>
-/// <param name="state">The state.</param>
-internal sealed class LaterDecisions(DomainSession session, ResumedState state)
+/// <param name="states">The state, after those of earlier recoveries whose decisions are still due.</param>
+internal sealed class LaterDecisions(DomainSession session, IReadOnlyList<ResumedState> states)
 {
-    private readonly ErasureReplay _erasures = new(session, state);
-    private readonly HoldReplay _holds = new(session, state.Time);
+    private readonly ErasureReplay _erasures = new(session, states);
+    private readonly HoldReplay _holds = new(session, states.Min(state => state.Time));
 
     /// <summary>Gets whether <see cref="FinishAsync"/> has added holds, which may keep more events.</summary>
     public bool HasLateHolds { get; private set; }
@@ -46,7 +46,7 @@ internal sealed class LaterDecisions(DomainSession session, ResumedState state)
             return true;
         }
 
-        foreach (var (tenant, hold) in new SavedHolds(session).Read(state.Time).Where(_erasures.IsCoveredBy))
+        foreach (var (tenant, hold) in _holds.Read().Where(_erasures.IsCoveredBy))
             session.Say($"The hold {hold.Name} of {tenant} can be added again only after that erasure.");
         return false;
     }

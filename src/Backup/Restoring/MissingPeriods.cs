@@ -67,7 +67,7 @@ internal sealed class MissingPeriods(DomainSession session, Manifest manifest, R
         {
             // Nothing waits for this one, so the restore ends without it.
             session.Say($"To record that {outage.Describe()} may be missing, approve this write-off:");
-            foreach (var line in proposal.Lines) session.Say(line);
+            foreach (var line in proposal.LinesWithProposal) session.Say(line);
         }
     }
 

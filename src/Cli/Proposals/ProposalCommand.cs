@@ -59,8 +59,9 @@ internal static class ProposalCommand
         };
         return Bind(command, async (parse, session, _, proposal, cancel) =>
         {
+            var lastErasure = await ProposalFollowUp.FindLastErasureAsync(session, proposal, cancel);
             session.Print(await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
-            await ProposalFollowUp.RunAsync(session, proposal, cancel);
+            await ProposalFollowUp.RunAsync(session, proposal, lastErasure, cancel);
             return DomainRestore.FindBegun(session, proposal) is { } restore
                 ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
                 : ExitCodes.Ok;

@@ -8,20 +8,29 @@ namespace Massif.Cli;
 /// <summary>Does for an applied proposal what its command would have done after the decision.</summary>
 internal static class ProposalFollowUp
 {
-    public static async Task RunAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    /// <summary>Returns the entry after which a proposed erasure will be listed; 0 if it has been applied, or is none.</summary>
+    public static async Task<long> FindLastErasureAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    {
+        if (proposal.Kind != DecisionKind.Erasure || ProposalSubmission.Error(session.Domain, proposal) is not null) return 0;
+        using var own = session.In(proposal.Tenant);
+        var last = ErasureOperations.LastEntryOf(await own.ReadErasuresAsync(cancel));
+        return await ProposalSubmission.WasAppliedAsync(session, proposal, cancel) ? 0 : last;
+    }
+
+    public static async Task RunAsync(DomainSession session, SignedText proposal, long lastErasure, CancellationToken cancel)
     {
         var next = proposal.Kind == DecisionKind.Domain ? DomainDescription.Parse(proposal.Text).Domain : null;
         if (next?.RestartState is not null)
             await new DomainRecovery(session).FinishAsync(next.Replicas.Any(core => core.Since == next.Epoch), cancel);
         if (proposal.Kind is not (DecisionKind.Erasure or DecisionKind.Holds)) return;
         using var own = session.In(proposal.Tenant);
-        if (proposal.Kind == DecisionKind.Erasure) await AwaitErasureAsync(own, proposal, cancel);
+        if (proposal.Kind == DecisionKind.Erasure) await AwaitErasureAsync(own, proposal, lastErasure, cancel);
         else await RecordHoldAsync(own, proposal, cancel);
     }
 
-    private static async Task AwaitErasureAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    private static async Task AwaitErasureAsync(DomainSession session, SignedText proposal, long after, CancellationToken cancel)
     {
-        var erasure = await session.AwaitErasureAsync(EventErasure.Parse(proposal.Text, new())!, cancel);
+        var erasure = await session.AwaitErasureAsync(EventErasure.Parse(proposal.Text, new())!, after, cancel);
         await SavedErasures.TryUpdateAsync(session, cancel);
         ErasureOperations.RequireNoRefusal([erasure]);
         session.Show("Searches no longer find the events. The cores are deleting their bytes; see: massif erase status");

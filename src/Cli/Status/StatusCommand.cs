@@ -247,6 +247,8 @@ internal static class StatusCommand
                 yield return $"{replica.Id}: damaged or lost parts of its archive that are not replaced yet: {Number(damaged)}";
             if (said.Archive?.Tenants?.Where(one => one.Gaps + one.Damaged > 0).Select(one => one.Name).ToList() is [_, ..] tenants)
                 yield return $"{replica.Id}: the tenants whose events it may lack include {string.Join(", ", tenants)}";
+            if (said.Archive?.WithheldEvents is > 0 and var withheld)
+                yield return $"{replica.Id}: events that a restore hides from searches without an erasure: {Number(withheld)}";
             if (said.Archive?.RestoreError is { } restore) yield return $"{replica.Id}: {restore}";
             if (said.OrderTrouble is { } order) yield return $"{replica.Id}: {order}";
             if (said.Peers.Where(peer => !peer.Up).Select(peer => peer.Id).ToArray() is { Length: > 0 } down)

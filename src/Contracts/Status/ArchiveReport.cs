@@ -24,6 +24,9 @@ public sealed record ArchiveReport
     /// <summary>Gets the number of damaged blocks and lost files that the core has not replaced yet. Absent at feature level 1.</summary>
     public int? Damaged { get; init; }
 
+    /// <summary>Gets the number of events that a restore hides, and that no erasure covers. Absent if none.</summary>
+    public int? WithheldEvents { get; init; }
+
     /// <summary>Gets why the backup that the core should restore from cannot be used. Absent if it can.</summary>
     public string? RestoreError { get; init; }
 

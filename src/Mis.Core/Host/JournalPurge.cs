@@ -30,6 +30,14 @@ public sealed class JournalPurge(CoreHost host)
         AwaitDeletion,
     }
 
+    /// <summary>Gets whether the first state of the epoch stays, because it has nothing that must be deleted.</summary>
+    public bool KeepsStartState { get; init; }
+
+    // The report of a new reason causes a cut, even in an idle domain. So each epoch has its own text.
+    private string NoCut => FormattableString.Invariant($"the cores have yet to decide anything in epoch {Epoch}");
+
+    private uint Epoch => Replica.Kernel.Parts.Domain.Epoch;
+
     private Replica Replica => host.Replica;
 
     private Feed Feed => host.Feed;
@@ -50,7 +58,7 @@ public sealed class JournalPurge(CoreHost host)
         switch (_step)
         {
             case Step.AwaitEarlierReaders:
-                if (!Replica.Order.Epoch.DropStartState()) return Writing;
+                if (!KeepsStartState && !Replica.Order.Epoch.DropStartState()) return NoCut;
                 Replica.Order.WithdrawCheckpoints();
                 journal.BeginPurge();
                 (_step, _feedFile, _cut) = (Step.AwaitSnapshots, Feed.Log.CloseFile(), Feed.Head);

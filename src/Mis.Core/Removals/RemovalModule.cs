@@ -79,7 +79,7 @@ internal sealed class RemovalModule : CoreModule, IHostModule
                 continue;
             }
 
-            var purge = new JournalPurge(host);
+            var purge = new JournalPurge(host) { KeepsStartState = true };
             while (await model.AskAnyTimeAsync(current => current == host ? purge.Advance() : "the epoch has ended", cancel) is { } reason)
             {
                 _waitsFor = reason;

@@ -51,6 +51,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <inheritdoc cref="ArchiveOptions.HasSegments"/>
     public bool HasSegments { get; init; }
 
+    /// <summary>Gets the number of the epoch.</summary>
+    public uint Epoch { get; init; }
+
     /// <summary>Gets the tenants that the description lists, including the removed ones.</summary>
     public IReadOnlyList<DomainTenant> Tenants { get; init; } = [];
 
@@ -254,6 +257,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private TenantArchive Connect(DomainTenant tenant, EventArchive archive)
     {
+        archive.Erasures.BeginEpoch(Epoch);
         archive.Held.Source = HoldsOf(tenant);
         var own = new TenantArchive(tenant, settings.For(tenant), archive)
         {

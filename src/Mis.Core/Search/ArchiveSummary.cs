@@ -22,6 +22,7 @@ internal sealed class ArchiveSummary(IReadOnlyList<TenantArchive> archives, bool
             Gaps = ListGaps(),
             Backfilling = heals ? report.Backfilling is true || !isOpen || healers.Exists(one => one.IsBackfilling) : null,
             Damaged = heals ? healers.Sum(one => one.Damaged) : null,
+            WithheldEvents = archives.Sum(own => own.Archive.Erasures.WithheldCount) is > 0 and var withheld ? withheld : null,
             RestoreError = healers.Select(one => one.BackupError).FirstOrDefault(error => error is not null),
             Index = isOpen ? IndexService.Report(archives.Select(own => own.Archive)) : null,
         };

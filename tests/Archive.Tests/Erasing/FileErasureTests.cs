@@ -64,6 +64,30 @@ public sealed class FileErasureTests(ITestOutputHelper output)
         Assert.Empty(archive.Open.View.Read(5));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Withheld_events_are_counted_until_they_are_erased_and_return_with_the_next_epoch(bool isRestart)
+    {
+        using var archive = new TestArchive(level: 3);
+        archive.Open.Rewind(epoch: 5, position: Batches);
+        archive.Open.Erasures.Withhold(Erased);
+        archive.Fill();
+        var repeated = Erased.Between(2, 2);
+        archive.Open.Erasures.Set(repeated);
+
+        archive.Reopen();
+        archive.Open.Erasures.BeginEpoch(5);
+        Assert.Equal(archive.Remaining(Erased), archive.Events(archive.All()));
+        Assert.Equal(Erased.Count - repeated.Count, archive.Open.Erasures.WithheldCount);
+
+        if (isRestart) archive.Open.Rewind(epoch: 6, position: Batches);
+        archive.Open.Erasures.BeginEpoch(6);
+        Assert.Equal(archive.Remaining(repeated), archive.Events(archive.All()));
+        archive.Reopen();
+        Assert.Equal(0, archive.Open.Erasures.WithheldCount);
+    }
+
     [Fact]
     public void A_file_of_version_2_is_rewritten()
     {

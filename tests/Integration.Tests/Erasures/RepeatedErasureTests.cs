@@ -8,12 +8,15 @@ using static Massif.Integration.Tests.Erasures.ErasureCommands;
 namespace Massif.Integration.Tests.Erasures;
 
 /// <summary>A restore or recovery repeats the erasures and holds that its state lacks.</summary>
-[Trait(Tier.Name, Tier.System)]
 public sealed class RepeatedErasureTests
 {
+    private const string Withheld = "core1: events that a restore hides from searches without an erasure: 3";
+
     private static readonly string[] Lines = [.. Attack("203.0.113.9", Subject, 3), .. Attack("203.0.113.10", "root", 2)];
+    private static readonly string[] Lost = ["core1", "core2", "core3"];
 
     [Fact]
+    [Trait(Tier.Name, Tier.System)]
     public async Task A_restore_hides_a_tenants_erased_events_while_their_erasure_waits_for_approval()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
@@ -39,8 +42,15 @@ public sealed class RepeatedErasureTests
         var waiting = await ApproveAsync(it, (await TryAsync(it, restore)).Printed);
         Assert.Contains("still has 3 events that had been erased", waiting, StringComparison.Ordinal);
         Assert.Equal("2", await CountAsync(it));
+        Assert.Contains(Withheld, (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);
+        Assert.Contains(Withheld, (await TryAsync(it, "check")).Printed, StringComparison.Ordinal);
 
-        await ApproveAsync(it, waiting);
+        // Without a decision, the events are hidden only in the epoch of the restore.
+        await ApproveAsync(it, (await TryAsync(it, "domain", "add", "operator", "carol", "--role", "admin", "--yes")).Printed);
+        await AwaitCountAsync(it, 5);
+        Assert.DoesNotContain("a restore hides", (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);
+
+        await ApproveAsync(it, (await TryAsync(it, restore)).Printed);
         (code, waiting) = await TryAsync(it, restore);
         Assert.True(code == 1 && waiting.Contains("The hold case of acme is not in effect", StringComparison.Ordinal), waiting);
         await ApproveAsync(it, waiting);
@@ -51,6 +61,7 @@ public sealed class RepeatedErasureTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_recovery_repeats_holds_and_an_erasure_whose_command_was_killed()
     {
         await using var it = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });
@@ -73,10 +84,23 @@ public sealed class RepeatedErasureTests
         await it.InAcmeAsync("hold", "add", "late", "--since", "1h");
         await it.RunAsync("hold", "add", "early", "--since", "1h");
 
-        string[] lost = ["core1", "core2", "core3"];
-        foreach (var core in lost) await it.StopHereAsync(core);
+        foreach (var core in Lost) await it.StopHereAsync(core);
         await it.StartHereAsync("core4");
-        string[] recover = ["domain", "recover", "--state", "core4", "--yes", .. lost.SelectMany(core => new[] { "--lost", core })];
+        await RecoverAsync(it);
+
+        // The next disaster comes before the command is repeated.
+        foreach (var core in Lost) await it.StopHereAsync(core);
+        await RecoverAsync(it);
+        await it.AwaitAsync("in effect again", "domain", "recover");
+        await AwaitCountAsync(it, 2);
+        Assert.Matches("(?s)early.*late", await it.RunAsync("hold", "ls", "--tenant", "all"));
+        Assert.False(File.Exists(Path.Combine(it.Home, "recovery.pending")));
+    }
+
+    /// <summary>Recovers from core4 alone, and starts the new cores. The erasures and holds remain due.</summary>
+    private static async Task RecoverAsync(LiveDomain it)
+    {
+        string[] recover = ["domain", "recover", "--state", "core4", "--yes", .. Lost.SelectMany(core => new[] { "--lost", core })];
         var (code, printed) = (0, "");
         await Wait.UntilAsync(
             async () =>
@@ -87,14 +111,12 @@ public sealed class RepeatedErasureTests
             () => printed);
         Assert.Equal(1, code);
         Assert.Matches(@"(?s)\(events: 1\).*\(events: 2\).*hold late of acme.*hold early of default", printed);
+        Assert.Matches(@"(?s)has begun.*recovery\.pending", printed);
 
         it.ReadDescription();
-        await it.StartHereAsync(lost);
+        await it.StartHereAsync(Lost);
         await it.ReadyAsync(it.Cores);
         await AwaitCountAsync(it, 5);
-        await it.AwaitAsync("in effect again", "domain", "recover");
-        await AwaitCountAsync(it, 2);
-        Assert.Matches("(?s)early.*late", await it.RunAsync("hold", "ls", "--tenant", "all"));
     }
 
     private static Task<string> AwaitCountAsync(LiveDomain it, int count) =>
@@ -109,10 +131,10 @@ public sealed class RepeatedErasureTests
         return (code, output + error);
     }
 
-    /// <summary>Bob signs the proposal that a command printed, and the operator submits it. Returns what that prints.</summary>
+    /// <summary>Bob signs the last proposal that a command printed, and the operator submits it. Returns the output.</summary>
     private static async Task<string> ApproveAsync(LiveDomain it, string printed)
     {
-        var file = Regex.Match(printed, "Proposal: (.*)").Groups[1].Value;
+        var file = Regex.Match(printed, "Proposal: (.*)", RegexOptions.RightToLeft).Groups[1].Value;
         Assert.True(file.Length > 0, printed);
         var bob = Path.Combine(it.Home, "clients", "bob");
         File.Copy(Path.Combine(it.Home, "domain.yaml"), Path.Combine(bob, "domain.yaml"), overwrite: true);

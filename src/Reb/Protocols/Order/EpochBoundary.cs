@@ -131,12 +131,15 @@ public sealed class EpochBoundary
         return true;
     }
 
-    /// <summary>
-    /// Replaces the first state of the epoch with a bare start, which has only the order. False while it cannot be read yet.
-    /// </summary>
+    /// <summary>Replaces the epoch's first state with a bare start, which has only the order. False if it must wait.</summary>
+    /// <remarks>
+    /// A bare start helps a peer only if f + 1 replicas offer a later checkpoint. Until a cut of the epoch is decided, this
+    /// replica may be the only one with a state.
+    /// </remarks>
     public bool DropStartState()
     {
         if (_checkpoints.Store.Newest(PastEpoch.StartKey) is not { } start) return true;
+        if (start.Offer.Chain == _core.Agreed.Chain) return false;
         if (start.Record > _kernel.Journal.DurableRecord) return false;
         if (_checkpoints.Store.Read(start) is not { } state)
         {
