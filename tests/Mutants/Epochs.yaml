@@ -43,8 +43,8 @@
 - name: Incarnations begin a new epoch from their first batch (T13)
   patches:
     - file: src/Reb/Protocols/Order/EpochBoundary.cs
-      find: 'new(tip.Incarnation, tip.Seq, agreed.Chain, ByInitial: false)'
-      replace: 'new(tip.Incarnation, 0, agreed.Chain, ByInitial: false)'
+      find: 'new(tip.Incarnation, tip.Seq, start.Chain, ByInitial: false)'
+      replace: 'new(tip.Incarnation, 0, start.Chain, ByInitial: false)'
   scenario: Epochs
   replicas: 4
   violates: [Progress, HoldsWhatItSays]
