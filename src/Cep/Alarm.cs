@@ -205,9 +205,8 @@ public sealed class Alarm
         Links = [],
     };
 
-    /// <summary>Returns this revision without the entities that it has from events that it does not list.</summary>
-    public Alarm WithoutInherited() =>
-        Revision == 1 ? new(this) { Links = [] } : new(this) { Target = null, Related = [], Links = [] };
+    /// <summary>Returns this revision without links.</summary>
+    public Alarm WithoutLinks() => new(this) { Links = [] };
 
     /// <summary>Returns this revision with the techniques and the author of its rule, for readers that do not know the rules.</summary>
     public Alarm WithAttack(RuleSet rules)

@@ -160,3 +160,101 @@
       find: 'epoch > RestartFile.Read('
       replace: 'epoch > 1 + RestartFile.Read('
   test: FileErasureTests.Withheld_events_are_counted_until_they_are_erased_and_return_with_the_next_epoch
+
+- name: An erasure takes the links of others from the same time
+  patches:
+    - file: src/Cep/Incidents/ErasedTraces.cs
+      find: 'Has(OfLink("", link.Address))'
+      replace: 'Filter.Length > 0'
+  test: ErasedQuoteTests.Only_the_links_that_the_events_have_supplied_go
+
+- name: An erasure takes an equal link from another time
+  patches:
+    - file: src/Cep/Incidents/ErasedTraces.cs
+      find: 'time >= First && time <= Last'
+      replace: 'time >= First'
+  test: ErasedQuoteTests.A_link_stays_unless_its_own_event_is_erased_whatever_the_clock_of_the_edge
+
+- name: A link from an edge whose clock is ahead stays
+  patches:
+    - file: src/Cep/Incidents/TraceCollector.cs
+      find: 'Math.Min(_first, agreedTime)'
+      replace: 'Math.Min(_first, long.MaxValue - agreedTime)'
+  test: ErasedQuoteTests.A_link_stays_unless_its_own_event_is_erased_whatever_the_clock_of_the_edge
+
+- name: One core chooses the traces of erased events
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: '{vote.Traces} '
+      replace: ''
+  test: ErasedQuoteTests.A_vote_with_other_traces_does_not_count
+
+- name: An erasure changes an alarm on hold
+  patches:
+    - file: src/Replicated/Erasures/HeldAlarms.cs
+      find: 'finder.HasEvent(revisions) || finder.HasLink(revisions)'
+      replace: 'finder.HasEvent(revisions) && finder.HasLink(revisions)'
+  test: ErasedQuoteTests.A_hold_on_an_alarm_protects_its_earlier_lease_and_events
+
+- name: An alarm keeps the name of an erased event that it omits
+  patches:
+    - file: src/Replicated/Erasures/QuoteFinder.cs
+      find: 'one.EventsOmitted == 0'
+      replace: 'one.EventsOmitted >= 0'
+  test: ErasedQuoteTests.An_alarm_loses_the_name_of_an_event_that_it_omits
+
+- name: An output gets the key in a later revision
+  patches:
+    - file: src/Mis.Core/Feeds/OutputEntries.cs
+      find: 'listsErased || losses.Exists('
+      replace: 'listsErased && losses.Exists('
+  test: ErasedQuoteTests.An_output_gets_no_revision_with_the_key_and_other_alarms_unchanged
+
+- name: An erasure strips unrelated alarms in a lagging output
+  patches:
+    - file: src/Mis.Core/Feeds/OutputEntries.cs
+      find: 'losses.Count == 0'
+      replace: 'losses.Count < 0'
+  test: ErasedQuoteTests.Only_the_links_that_the_events_have_supplied_go
+
+- name: One closed archive delays the scheduled searches of all tenants
+  patches:
+    - file: src/Mis.Core/Ledgers/KnownRedactions.cs
+      find: '!hidden.Except.Contains(tenant)'
+      replace: 'hidden.Except.Count == 0'
+  test: ErasedQuoteTests.An_archive_that_is_not_open_delays_only_the_searches_of_its_tenant
+
+- name: A tenant is not told that a core waits
+  patches:
+    - file: src/Contracts/Erasures/ErasureApi.cs
+      find: 'core.Deleted < marks.Max()'
+      replace: 'core.Deleted < 0'
+  test: ErasedQuoteTests.A_tenant_learns_that_a_core_waits_but_not_for_whom
+
+- name: Entries that no output needs fill the backlog
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'hasOwner && outputs.IsNeeded('
+      replace: '!hasOwner || outputs.IsNeeded('
+  test: BacklogTests.An_output_gets_the_same_after_each_purge_and_other_entries_take_no_room
+
+- name: A later output silently misses what the backlog has skipped
+  patches:
+    - file: src/Mis.Core/Feeds/OutputSession.cs
+      find: '!run.Readers.Contains(Reader)'
+      replace: 'run.Readers.Length == 0'
+  test: BacklogTests.What_was_skipped_is_a_gap_for_a_later_output
+
+- name: A full copy of the backlog stays full
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'record.Last <= unneeded'
+      replace: 'record.Last <= unneeded && _bytes < 0'
+  test: BacklogTests.A_full_copy_goes_on_when_the_output_has_received_enough
+
+- name: A part of a copy hides the earlier backlog
+  patches:
+    - file: src/Mis.Core/Feeds/OutputBacklog.cs
+      find: 'found.OrderBy(one => one.First).ThenByDescending('
+      replace: 'found.OrderByDescending(one => one.Address.FileIndex).ThenByDescending('
+  test: BacklogTests.A_crash_during_a_copy_leaves_the_earlier_backlog

@@ -83,7 +83,7 @@
 - name: A paused output keeps its replica busy
   patches:
     - file: src/Mis.Core/Feeds/OutputProtocol.cs
-      find: 'if (!session.Definition.Paused) next ='
+      find: 'if (session.MaySend) next ='
       replace: 'next ='
   scenario: Outputs
   replicas: 4

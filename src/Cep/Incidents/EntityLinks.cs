@@ -74,10 +74,15 @@ internal sealed class EntityLinks(DeclaredLinks declared, LinkTable[] tables, lo
         .Where(one => one.First <= time && one.IsNear(time, user.IsNone ? Incidents.Hour : Session))
         .OrderByDescending(one => one.Last <= time ? one.Last : one.First)
         .Where(one => user.IsNone || EntityName.OfUser(one.Detail).Is(user)).Take(2)
-        .Select(one => (Describe(one) with { Name = $"{one.Detail} on {one.Name}" }, EntityName.OfUser(one.Detail)));
+        .Select(one => (Describe(one), EntityName.OfUser(one.Detail)));
 
-    private static EntityLink Describe(SeenLink link) =>
-        new(link.Name, link.Address.ToString(), Words[(int)link.Source], link.Channel, link.First, link.Last);
+    /// <summary>Returns the <see cref="EntityLink.Name"/> of a link.</summary>
+    public static string NameOf(LinkSource source, string name, string detail) =>
+        source == LinkSource.Login ? $"{detail} on {name}" : name;
+
+    public static EntityLink Describe(SeenLink link) => new(
+        NameOf(link.Source, link.Name, link.Detail), link.Address.ToString(), Words[(int)link.Source], link.Channel,
+        link.First, link.Last);
 
     /// <summary>Removes the links of edges that mean another machine by a private address. Returns whether there were any.</summary>
     /// <remarks>Edges that have seen a common name at the address serve one site.</remarks>

@@ -154,21 +154,13 @@ public sealed class IncidentGrouper
         if (_recent.Find(alarm) is { } step) _recent.Remove(step);
     }
 
-    /// <summary>
-    /// Removes the links that erased events may have shown first or last, and returns their names and addresses.
-    /// </summary>
-    /// <remarks>
-    /// A link names no events. One from old logs has the times in their lines, which the periods say nothing about.
-    /// </remarks>
-    public IReadOnlySet<(string Name, string Address)> EraseLinks(IEnumerable<ErasedPeriod> periods)
+    /// <summary>Removes the links that erased events have supplied.</summary>
+    public void EraseLinks(Func<EntityLink, bool> isSupplied)
     {
-        var byOrigin = periods.ToLookup(period => (period.Edge, period.Channel));
-        var live = _live.RemoveAll(link =>
-            byOrigin[(link.Edge, link.Channel)].Any(period => period.Contains(link.First) || period.Contains(link.Last)));
-        var replayed = _replayed.RemoveAll(link => byOrigin.Contains((link.Edge, link.Channel)));
-        List<SeenLink> removed = [.. live, .. replayed];
+        List<SeenLink> removed = [.. _live.RemoveAll(IsSupplied), .. _replayed.RemoveAll(IsSupplied)];
         DropTies([.. removed.SelectMany(link => new[] { link.Entity.Key, $"a{link.Address}" })]);
-        return removed.Select(link => (link.Name, $"{link.Address}")).ToHashSet();
+
+        bool IsSupplied(SeenLink link) => isSupplied(EntityLinks.Describe(link));
     }
 
     /// <summary>Writes the state.</summary>

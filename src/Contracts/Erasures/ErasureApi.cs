@@ -78,12 +78,17 @@ public sealed record ErasuresResponse(
     public ErasuresResponse WithoutOtherTenants()
     {
         var marks = Erasures.Select(one => one.Redacted).Append(0).ToList();
-        var cores = Cores.Select(core => core with { Hidden = Own(core.Hidden), Deleted = Own(core.Deleted), Waiting = null })
+        var cores = Cores
+            .Select(core => core with { Hidden = Own(core.Hidden), Deleted = Own(core.Deleted), Waiting = ReasonOf(core) })
             .Select(core => marks.Max() > 0 ? core : new(core.Core)).ToList();
         var version = Erasures.Sum(one => one.Entry + one.Events - one.Pending) + cores.Sum(core => core.Hidden + core.Deleted);
         return new(Erasures, cores, Own(Done), version);
 
         long Own(long entry) => marks.Where(mark => mark <= entry).Max();
+
+        string? ReasonOf(CoreErasure core) => core.Waiting is not null && core.Deleted < marks.Max()
+            ? "it is deleting from storage that all tenants share; the provider can see what that waits for"
+            : null;
     }
 }
 

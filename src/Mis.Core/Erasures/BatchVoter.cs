@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Archive;
 using Massif.Archive.Blocks;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Ledger;
@@ -31,8 +32,8 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
         if (wanted.Count == 0) return Without(BatchFinding.Repeated);
 
         var parts = SetOf(before).RemoveFrom(stored);
-        var found = ListEvents(parts).FindAll(one => wanted.Contains(one.Index));
-        if (found.Exists(one => one.Channel != named.Channel)) return Without(BatchFinding.Misnamed); // It could be on hold.
+        var found = ListEvents(parts, wanted);
+        if (found.Events.Exists(one => one.Channel != named.Channel)) return Without(BatchFinding.Misnamed); // It may be on hold.
         var current = item is null ? null : earlier.Current(item);
         if (current is null or { Channels: [{ Channel: ContentSplitter.AllChannels }] })
             return found.Count == 0 ? Absent() : With(BatchFinding.Unsealed, _bare with { Batch = ItemOf(parts[0]) }, found);
@@ -51,21 +52,22 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
     /// <summary>Returns the vote on a position at which a seal lists no batch.</summary>
     public BatchVote VoteOnNothing() => Without(BatchFinding.Misnamed);
 
-    private static List<(ushort Index, string Channel, long Arrival)> ListEvents(List<PlacedBatch> parts)
+    private static Found ListEvents(List<PlacedBatch> parts, HashSet<ushort> wanted)
     {
-        var events = new List<(ushort, string, long)>();
+        var found = new Found([], new());
         foreach (var part in parts.Select(Unpack))
         {
             if (!BatchReader.TryOpen(part.Batch.Span, out var batch, out _)) continue;
             var row = 0;
             foreach (var view in batch)
             {
-                var channel = Encoding.UTF8.GetString(view.Channel);
-                events.Add(((ushort)part.NumberOf(row++), ErasedEvents.NameOf(channel), view.TimeObserved));
+                if (!wanted.Contains((ushort)part.NumberOf(row++))) continue;
+                found.Events.Add((ErasedEvents.NameOf(Encoding.UTF8.GetString(view.Channel)), view.TimeObserved));
+                found.Traces.Add(view);
             }
         }
 
-        return events;
+        return found;
     }
 
     private static BatchPart Unpack(PlacedBatch part) => new(part.Batch.Unpack().Bytes, part.Numbers);
@@ -83,9 +85,17 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
 
     private BatchVote Absent() => new($"{named}", BatchFinding.Absent, _bare.Line);
 
-    private BatchVote With(BatchFinding finding, Redaction redaction, List<(ushort Index, string Channel, long Arrival)> found)
+    private BatchVote With(BatchFinding finding, Redaction redaction, Found found)
     {
-        var times = found.Select(one => one.Arrival).Append(redaction.Batch!.Time).ToList();
-        return new($"{named}", finding, redaction.Line, times.Min(), times.Max());
+        var times = found.Events.Select(one => one.Arrival).Append(redaction.Batch!.Time).ToList();
+        return new($"{named}", finding, redaction.Line, times.Min(), times.Max())
+        {
+            Traces = found.Count == 0 ? null : found.Traces.Finish(redaction.Batch.Time),
+        };
+    }
+
+    private sealed record Found(List<(string Channel, long Arrival)> Events, TraceCollector Traces)
+    {
+        public int Count => Events.Count;
     }
 }

@@ -8,7 +8,7 @@ namespace Massif.Mis.Core.Erasures;
 /// <summary>Gives the archive of each tenant its erased events, and has it rewritten without them.</summary>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="archiveOf">Returns a tenant's archive, or null while it is not open. Null for a core without archives.</param>
-/// <remarks>The methods throw <see cref="IOException"/> if an archive is not open, or cannot be read or written.</remarks>
+/// <remarks>The readers throw <see cref="IOException"/> if an archive is not open, or cannot be read.</remarks>
 internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant, EventArchive?>? archiveOf)
 {
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
@@ -28,10 +28,12 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
     }
 
     /// <summary>Hides the events of all redactions. It must be repeated, because an archive can be opened again.</summary>
-    public void Hide(Redactions redactions)
+    /// <param name="redactions">The redactions.</param>
+    /// <param name="report">Is told the newest of them, and the tenants whose archives do not hide their events.</param>
+    /// <returns>Why one of them does not; null if all do.</returns>
+    public string? Hide(Redactions redactions, Action<long?, IReadOnlySet<int>> report)
     {
-        if (archiveOf is null) return;
-        if (redactions != _given)
+        if (archiveOf is not null && redactions != _given)
         {
             _given = redactions;
             _sets =
@@ -45,7 +47,21 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
         }
 
         // One archive that is not open must not keep the others from hiding their events.
-        foreach (var (tenant, events) in _sets.OrderBy(one => archiveOf(one.Tenant) is null)) Open(tenant).Erasures.Set(events);
+        var failures = new Dictionary<int, string>();
+        foreach (var (tenant, events) in _sets)
+        {
+            try
+            {
+                Open(tenant).Erasures.Set(events);
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ObjectDisposedException)
+            {
+                failures[tenant.Number] = failure.Message;
+            }
+        }
+
+        report(redactions.Last, failures.Keys.ToHashSet());
+        return failures.Values.FirstOrDefault();
     }
 
     /// <summary>Returns the position before which all events of a tenant have expired; 0 if that is unknown.</summary>

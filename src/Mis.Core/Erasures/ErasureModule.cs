@@ -28,6 +28,7 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
             own.Redactions.DelayReaders();
         model.ReadRedactions = own.Redactions.ReadAsync;
         host.Replica.Outputs.Entries.ReadRedactions = () => own.Redactions.ForJournal;
+        host.Replica.Outputs.Entries.ReadUnlinked = () => erasures.Current.Unlinked;
         core.Services.Add(new("erasures", service.RunAsync) { ShowsInHealth = false });
         core.Services.Add(new("archive-erasures", archives.RewriteAsync) { ShowsInHealth = false });
 

@@ -91,9 +91,7 @@ internal sealed class ErasureService(
             await known.UpdateAsync(ledger.Current.Reader, expiry.IsObsolete, rereads, cancel);
         }
 
-        archives.Hide(known.Read);
-        known.MarkHidden();
-        return null;
+        return archives.Hide(known.Read, known.MarkHidden);
     }
 
     /// <summary>Posts the next votes. Returns why it left out a batch; null if it left out none.</summary>

@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Erasures;
 internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchives archives)
 {
     private const int MaxPostLength = 96 * 1024; // A claim can have 128 KiB, and the longest vote has about 10.
-    private const int VoteOverhead = 128;
+    private const int VoteOverhead = 384;
 
     private (Seal Seal, IReadOnlyList<SealedBatch>? Batches)? _seal;
     private Redactions? _unpruned; // Only during a call that names expired events.

@@ -14,7 +14,7 @@ internal sealed record QuoteSweep(long Through, List<long> Entries)
     /// <param name="reader">The ledger.</param>
     /// <param name="redactions">All redactions.</param>
     /// <param name="after">The redaction up to which that has been done; less than the last.</param>
-    /// <param name="unlinked">The alarms that have lost links. All their revisions count.</param>
+    /// <param name="unlinked">The alarms that have lost links or events. All their revisions count.</param>
     /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
     public static async Task<QuoteSweep> RunAsync(

@@ -1,6 +1,5 @@
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Storage;
 
 namespace Massif.Mis.Core.Feeds;
 
@@ -17,14 +16,16 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     private const int StepEntries = 4_096, StepBytes = 8 * 1024 * 1024;
 
     private readonly FeedCursor _cursor = new();
-    private Dictionary<ulong, RecordAddress> _copied = [];
+    private List<BacklogRecord> _copied = [];
+    private (ulong First, long EventsBefore, OutputEntry Entry)? _run; // Skipped, and not appended yet.
     private int? _generation; // Of the backlog when the copy began.
-    private long _firstFile, _bytes, _ticket;
+    private long _firstFile, _bytes, _receivedBytes, _ticket;
     private ulong _next;
 
     private OutputBacklog Backlog => feed.Backlog;
 
-    private bool IsFull => _copied.Count >= OutputBacklog.MaxEntries || _bytes >= Backlog.LimitBytes;
+    // The next position can end a run and add a record of its own.
+    private bool IsFull => _copied.Count + 2 > OutputBacklog.MaxRecords || _bytes >= Backlog.LimitBytes;
 
     /// <summary>Does the next step. Returns what it waits for, or null once the journal is not needed any more.</summary>
     public string? Advance()
@@ -37,6 +38,7 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
         }
 
         if (feed.Head < last || outputs.Entries.ReadRedactions() is null) return Copying;
+        if (_next <= last && IsFull) ForgetReceived();
         if (_generation != Backlog.Generation) Begin();
         if (_next <= last && IsFull) return $"{reader} has yet to receive more entries than its backlog can take";
         if (_next <= last) CopySome();
@@ -50,29 +52,68 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
         _generation = Backlog.Generation;
         _firstFile = Backlog.BeginCopy();
         _next = outputs.FindLastUnneeded() + 1;
-        (_copied, _bytes) = ([], 0);
+        (_copied, _run, _bytes, _receivedBytes) = ([], null, 0, 0);
+    }
+
+    /// <summary>Makes room by what the outputs have received since the copy began.</summary>
+    private void ForgetReceived()
+    {
+        var unneeded = outputs.FindLastUnneeded();
+        var received = _copied.TakeWhile(record => record.Last <= unneeded).ToList();
+        var bytes = received.Sum(record => (long)record.Bytes);
+        _copied.RemoveRange(0, received.Count);
+        _bytes -= bytes;
+        _receivedBytes += bytes;
+        // Those records stay on the disk, so at some point the copy begins again.
+        if (_receivedBytes >= Backlog.LimitBytes && Backlog.Last == 0) Backlog.Clear();
     }
 
     private void CopySome()
     {
         var maxBytes = _bytes + StepBytes;
+        var readers = outputs.ListBehind(last);
         for (var step = 0; step < StepEntries && _next <= last && _bytes < maxBytes && !IsFull; step++)
-            _next = TryCopy(_next) ? _next + 1 : FindNextAbove(_next);
+            _next = CopyFrom(_next, readers);
+        if (_next > last) EndRun();
         _ticket = kernel.Journal.RequestSync();
     }
 
-    private bool TryCopy(ulong position)
+    /// <summary>Copies or skips a position, and returns the next one.</summary>
+    private ulong CopyFrom(ulong position, long[] readers)
     {
         var entries = outputs.Entries;
-        if (entries.Find(position, _cursor) is not { } found) return false;
+        if (entries.Find(position, _cursor) is not { } found)
+        {
+            EndRun();
+            return FindNextAbove(position);
+        }
+
         var eventsBefore = entries.FindRecord(position, _cursor)!.CountEvents(position);
-        if (kernel.Parts.Domain.TenantAt(found.Entry.Head.Tenant) is not { IsRemoved: false })
-            found = new(OutputEntries.Blank(found.Entry));
-        found = outputs.IsNeeded(position, found.Entry) ? entries.WithPayload(found) : found with { Payload = null };
-        var (address, bytes) = Backlog.Append(position, eventsBefore, found, feed.LastRestart.Epoch);
-        _copied[position] = address;
-        _bytes += bytes;
-        return true;
+        var hasOwner = kernel.Parts.Domain.TenantAt(found.Entry.Head.Tenant) is { IsRemoved: false };
+        if (hasOwner && outputs.IsNeeded(position, found.Entry))
+        {
+            EndRun();
+            Append(position, eventsBefore, entries.WithPayload(found));
+            return position + 1;
+        }
+
+        var skipped = found.Skipped ?? new(position, readers);
+        if (_run?.Entry.Skipped!.Readers.SequenceEqual(skipped.Readers) == false) EndRun();
+        var run = _run ?? (position, eventsBefore, found);
+        _run = run with { Entry = run.Entry with { Skipped = skipped } };
+        return skipped.Last + 1;
+    }
+
+    private void EndRun()
+    {
+        if (_run is var (first, eventsBefore, entry)) Append(first, eventsBefore, entry);
+        _run = null;
+    }
+
+    private void Append(ulong position, long eventsBefore, OutputEntry entry)
+    {
+        _copied.Add(Backlog.Append(position, eventsBefore, entry, feed.LastRestart.Epoch));
+        _bytes += _copied[^1].Bytes;
     }
 
     private ulong FindNextAbove(ulong gone)

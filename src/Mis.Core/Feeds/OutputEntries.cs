@@ -4,6 +4,7 @@ using Massif.Events;
 using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Erasures;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Formats;
 
@@ -13,7 +14,11 @@ namespace Massif.Mis.Core.Feeds;
 /// <param name="Entry">The entry. If it is an erased alarm, it belongs to no tenant and has no data.</param>
 /// <param name="Payload">The packed batch, or its remaining events unpacked; null if only the journal can have it.</param>
 /// <param name="Missing">The indexes of the batch's erased events, ascending; null for none.</param>
-internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte>? Payload = null, ushort[]? Missing = null);
+internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte>? Payload = null, ushort[]? Missing = null)
+{
+    /// <summary>Gets the run of the backlog that it stands for; null for a real entry.</summary>
+    public SkippedRun? Skipped { get; init; }
+}
 
 /// <summary>Reads the entries for outputs from the backlog or the feed, without what is erased (F11).</summary>
 /// <remarks>The result depends only on the original entry and the redactions, however often it was carried in between.</remarks>
@@ -22,6 +27,12 @@ internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte
 /// <param name="featureLevel">The feature level of the domain.</param>
 internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
+    private (IReadOnlyList<UnlinkedAlarm> Of, Redactions By, ILookup<string, (ulong, bool)> Losses)? _alarms;
+
+    /// <summary>Gets or sets the function that returns <see cref="ErasureState.Unlinked"/>.</summary>
+    /// <remarks>An alarm leaves that list only when each core has carried its entries into the backlog.</remarks>
+    public Func<IReadOnlyList<UnlinkedAlarm>> ReadUnlinked { get; set; } = static () => [];
+
     /// <summary>Gets or sets the function that returns the redactions; null while the core has yet to read them.</summary>
     public Func<Redactions?> ReadRedactions { get; set; } = static () => Redactions.Empty;
 
@@ -44,7 +55,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         return stored.Entry.Head.Kind switch
         {
             OutputItemKind.Batch => EraseFromBatch(stored, erased.At(position)),
-            OutputItemKind.Alarm => new(EraseFromAlarm(stored.Entry, erased)),
+            OutputItemKind.Alarm => new(EraseFromAlarm(position, stored.Entry, erased)),
             _ => stored,
         };
     }
@@ -68,20 +79,35 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
             ? found with { Payload = read(head.Source, head.Seq) }
             : found;
 
-    private static FeedEntry EraseFromAlarm(in FeedEntry entry, Redactions erased)
+    private FeedEntry EraseFromAlarm(ulong position, in FeedEntry entry, Redactions erased)
     {
         var alarm = Alarm.Read(entry.Data.Span);
         var listsErased = alarm.Events.Any(erased.IsErased);
         if (listsErased && alarm.Events.All(erased.IsErased)) return Blank(entry);
-        var rest = listsErased ? alarm.Without(erased.IsErased, keepsAddresses: false) : alarm.WithoutInherited();
+        var losses = ListLosses(erased)[$"{alarm.Id}"].Where(loss => position <= loss.Through).ToList();
+        if (!listsErased && losses.Count == 0) return entry;
+        var hasLostEvents = listsErased || losses.Exists(loss => loss.HasLostEvents);
+        var rest = hasLostEvents ? alarm.Without(erased.IsErased, keepsAddresses: false) : alarm.WithoutLinks();
         var data = rest.ToBytes(isDescribed: true);
         return new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
     }
 
+    /// <summary>Returns, by the ID of an alarm, the last position before each redaction that has changed it.</summary>
+    private ILookup<string, (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)
+    {
+        var unlinked = ReadUnlinked();
+        if (_alarms is { } known && known.Of == unlinked && known.By == erased) return known.Losses;
+        var agreedAt = erased.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf, one => one.AgreedAt);
+        var losses = unlinked.ToLookup(one => one.Id, one => (agreedAt.GetValueOrDefault(one.Redaction), one.HasLostEvents));
+        _alarms = (unlinked, erased, losses);
+        return losses;
+    }
+
     private OutputEntry? FindStored(ulong position, FeedCursor cursor)
     {
-        if (feed.Backlog.Find(position, feed.LastRestart) is { } carried) return carried.Entry;
-        return feed.Find(position, cursor) is { } record ? new(record[position]) : null;
+        var carried = feed.Backlog.Find(position, feed.LastRestart)?.Entry;
+        if (carried is { Skipped: null }) return carried;
+        return feed.Find(position, cursor) is { } record ? new OutputEntry(record[position]) : carried;
     }
 
     private OutputEntry EraseFromBatch(OutputEntry stored, IReadOnlyList<Redaction> redactions)

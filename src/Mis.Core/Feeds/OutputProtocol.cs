@@ -157,7 +157,10 @@ public sealed class OutputProtocol : IProtocol
     internal ulong FindLastUnneeded() =>
         FindAbsentBroker() is not null ? 0 : Readers.Select(session => session.Position).DefaultIfEmpty(_feed.Head).Min();
 
-    /// <summary>Returns whether an output or a broker may still need the payload of an entry.</summary>
+    /// <summary>Returns the <see cref="OutputSession.Reader"/> of each output that has not acknowledged a position.</summary>
+    internal long[] ListBehind(ulong position) => [.. Sessions.Where(one => one.Position < position).Select(one => one.Reader)];
+
+    /// <summary>Returns whether an output or a broker may still need an entry.</summary>
     internal bool IsNeeded(ulong position, FeedEntry entry) =>
         Readers.Any(session => session.Needs(position, entry)) || (!entry.Data.IsEmpty && FindAbsentBroker() is not null);
 

@@ -59,6 +59,9 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <summary>Gets the number and revision.</summary>
     public OutputKey Key { get; }
 
+    /// <summary>Gets a number for it and its content, which determine the batches that it needs.</summary>
+    public long Reader => ((long)Definition.Content << 32) | Key.Number;
+
     /// <summary>Gets the position before the first entry.</summary>
     public ulong Start { get; }
 
@@ -109,8 +112,9 @@ internal sealed class OutputSession : IForwardingSenderEffects
         RequestNewLife();
     }
 
-    /// <summary>Returns whether the gateway has yet to get something of an entry.</summary>
-    public bool Needs(ulong position, in FeedEntry entry) => position > Position && _maker.Accepts(entry);
+    /// <summary>Returns whether the gateway has yet to get something of an entry, under this or another condition.</summary>
+    public bool Needs(ulong position, in FeedEntry entry) => position > Position && entry.Head.Tenant == Definition.Tenant.Number
+        && (entry.Head.Kind != OutputItemKind.Batch || _maker.Accepts(entry));
 
     /// <summary>Notes at the end of a turn whether the output moves, and once a second how much waits.</summary>
     public void Look(Instant now)
@@ -204,10 +208,17 @@ internal sealed class OutputSession : IForwardingSenderEffects
         return Report.Error.Length > 0 ? Report.Error : null;
     }
 
+    // What the backlog has skipped for other outputs is a gap for this one. Messages are kept for every broker.
+    private OutputEntry? Find(ulong position, FeedCursor cursor)
+    {
+        var found = _entries.Find(position, cursor);
+        return found?.Skipped is { } run && !Definition.IsOfBroker && !run.Readers.Contains(Reader) ? null : found;
+    }
+
     private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        if (_entries.Find(position, cursor) is not { } found || !_maker.TryMake(found, needsPayload, out item)) return false;
+        if (Find(position, cursor) is not { } found || !_maker.TryMake(found, needsPayload, out item)) return false;
         if (position > _countedThrough && _entries.CountErased(position, found, _maker, cursor) is > 0 and var erased)
         {
             _countedThrough = position;
@@ -276,7 +287,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
         var cursor = new FeedCursor();
         for (; position <= _feed.Head; position++)
         {
-            if (_entries.Find(position, cursor) is not { } found) return false;
+            if (Find(position, cursor) is not { } found) return false;
             if (Definition.Content is not (OutputContent.Events or OutputContent.Gaps)) return true;
             if (found.Entry.Head.Kind != OutputItemKind.Batch) continue;
             return found.Payload is not null || _maker.HasPayload(found.Entry.Head);

@@ -8,7 +8,8 @@ internal sealed class KnownRedactions
     private const long None = -1;
 
     private volatile Redactions _read = Redactions.Empty;
-    private long _last = None, _hidden = None;
+    private long _last = None;
+    private volatile Hidden _hidden = new(None, new HashSet<int>());
     private volatile TaskCompletionSource? _first;
     private string? _origin;
 
@@ -21,11 +22,12 @@ internal sealed class KnownRedactions
     /// <summary>Gets those that a reader of the journal must obey; null while it must wait for the first update.</summary>
     public Redactions? ForJournal => _first is { Task.IsCompleted: false } ? null : _read;
 
-    /// <summary>Gets whether the archives hide the events of all redactions of the replicated state.</summary>
-    public bool AreHidden => Volatile.Read(ref _hidden) == Volatile.Read(ref _last);
+    /// <summary>Returns whether a tenant's archive hides the events of all redactions of the replicated state.</summary>
+    public bool AreHiddenIn(int tenant) =>
+        _hidden is var hidden && hidden.Last == Volatile.Read(ref _last) && !hidden.Except.Contains(tenant);
 
-    /// <summary>Notes that the archives hide the events of those that have been read.</summary>
-    public void MarkHidden() => Volatile.Write(ref _hidden, _read.Last ?? None);
+    /// <summary>Notes that the archives, except those of some tenants, hide the events of the redactions up to one.</summary>
+    public void MarkHidden(long? last, IReadOnlySet<int> except) => _hidden = new(last ?? None, except);
 
     /// <summary>Takes the index of the newest redaction in the replicated state.</summary>
     public void Expect(long? last) => Volatile.Write(ref _last, last ?? None);
@@ -55,4 +57,6 @@ internal sealed class KnownRedactions
         _origin = reader.Tree.Head.Origin;
         _first?.TrySetResult();
     }
+
+    private sealed record Hidden(long Last, IReadOnlySet<int> Except);
 }

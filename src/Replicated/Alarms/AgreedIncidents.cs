@@ -104,8 +104,7 @@ public sealed class AgreedIncidents : IOrderedApplication
     internal void ForgetEntities(AlarmId alarm) => _grouper.ForgetEntities(alarm);
 
     /// <inheritdoc cref="IncidentGrouper.EraseLinks"/>
-    internal IReadOnlySet<(string Name, string Address)> EraseLinks(IReadOnlyList<ErasedPeriod> periods) =>
-        _grouper.EraseLinks(periods);
+    internal void EraseLinks(Func<EntityLink, bool> isSupplied) => _grouper.EraseLinks(isSupplied);
 
     internal bool CanWiden(AlarmId alarm) => _grouper.CanWiden(alarm);
 

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Alarms;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Holds;
 using Massif.Replicated.Ledgers;
@@ -21,7 +22,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>The most erasures that are listed.</summary>
     public const int MaxListed = 256;
 
-    /// <summary>The most alarms in <see cref="ErasureState.Unlinked"/>. Further ones keep their ledger entries.</summary>
+    /// <summary>The most alarms of each kind in <see cref="ErasureState.Unlinked"/>. Others keep their ledger entries.</summary>
     public const int MaxUnlinked = 4_096;
 
     private const int EntriesPerLeaf = 64; // The leaves of the right edge are in the replicated state, so each must be short.
@@ -123,15 +124,18 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         var state = InEpoch;
         if (state.Erasures.FirstOrDefault(one => one.Record.Entry == post.Erasure) is not { Batches.Count: > 0 } before) return;
         var tenant = _stateOf(before.Tenant)!;
-        var round = new RedactionRound(before, _domain.Quorums, tenant.Get<AgreedHolds>());
+        var holds = tenant.Get<AgreedHolds>();
+        var round = new RedactionRound(before, _domain.Quorums, holds, new(tenant.Get<AlarmTriage>().Store, holds));
         foreach (var vote in post.Votes) round.Count(core, vote);
         var after = round.Result;
         if (round.Agreed.Count > 0)
         {
             _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
             var leaf = _ledger.LastRedaction!.Value;
-            var unlinked = new QuoteEraser(tenant, round.Agreed).Run().Select(id => new UnlinkedAlarm($"{id}", leaf));
-            state = state with { Unlinked = [.. state.Unlinked.Concat(unlinked).Take(MaxUnlinked)] };
+            var unlinked = new QuoteEraser(tenant, round.Agreed).Run()
+                .Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents));
+            var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => one.HasLostEvents);
+            state = state with { Unlinked = [.. byKind.SelectMany(alike => alike.Take(MaxUnlinked))] };
         }
 
         // One that repeats an earlier erasure is done only when that is.

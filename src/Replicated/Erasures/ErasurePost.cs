@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Replicated.Framework;
 
@@ -29,7 +30,11 @@ public enum BatchFinding : byte
 /// <param name="Line">The line of the redaction; null if nothing is to be erased.</param>
 /// <param name="First">The earliest of the batch's agreed time and the events' arrival, in nanoseconds since 1970 UTC.</param>
 /// <param name="Last">The latest of them.</param>
-public sealed record BatchVote(string Batch, BatchFinding Finding, string? Line = null, long First = 0, long Last = 0);
+public sealed record BatchVote(string Batch, BatchFinding Finding, string? Line = null, long First = 0, long Last = 0)
+{
+    /// <summary>Gets what recognizes the links and names that the events have shown; null without the events.</summary>
+    public ErasedTraces? Traces { get; init; }
+}
 
 /// <summary>A post of a core: its votes on some batches of an erasure, or else its progress.</summary>
 /// <param name="Erasure">The ledger entry of the erasure; 0 without votes.</param>
@@ -46,7 +51,8 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
 
     private static readonly StateJson Json = Declare(new())
         .With<ErasurePost>("erasure votes progress entries")
-        .With<BatchVote>("batch finding line first last")
+        .With<BatchVote>("batch finding line first last traces")
+        .With<ErasedTraces>("first last filter")
         .Canonical;
 
     /// <summary>Reads a post; null if it is malformed or too large.</summary>

@@ -12,22 +12,23 @@ namespace Massif.Replicated.Erasures;
 public sealed record ErasureState(
     long Version, uint Epoch, long Done, IReadOnlyList<StoredErasure> Erasures, IReadOnlyList<ErasureReport> Reports)
 {
-    /// <summary>Gets the alarms that have lost a link to an erasure that is not done. Their ledger entries have it too.</summary>
+    /// <summary>Gets the alarms that an unfinished erasure has changed, and whose entries need not list its events.</summary>
     public IReadOnlyList<UnlinkedAlarm> Unlinked { get; init; } = [];
 
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
-        .With<UnlinkedAlarm>("id redaction")
+        .With<UnlinkedAlarm>("id redaction has_lost_events")
         .With<StoredErasure>("record tenant after batches votes")
         .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
         .With<StoredVote>("batch core finding digest")
         .With<ErasureReport>("progress entries");
 }
 
-/// <summary>An alarm that has lost a link.</summary>
+/// <summary>An alarm that has lost a link or events.</summary>
 /// <param name="Id">Its ID.</param>
 /// <param name="Redaction">The ledger entry of the redaction.</param>
-public sealed record UnlinkedAlarm(string Id, long Redaction);
+/// <param name="HasLostEvents">Whether it has lost events, and with them its key.</param>
+public sealed record UnlinkedAlarm(string Id, long Redaction, bool HasLostEvents = false);
 
 /// <summary>One erasure.</summary>
 /// <param name="Record">What clients see.</param>

@@ -16,31 +16,18 @@ namespace Massif.Replicated.Erasures;
 /// </remarks>
 internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction> agreed)
 {
-    // The rules count an event whose edge's clock is ahead slightly after the agreed time of its batch.
-    private const long ClampedNanoseconds = 1_000_000_000;
-
-    private readonly ILookup<EventId, AgreedRedaction> _byBatch =
-        agreed.Where(one => one.Redaction.Batch is not null).ToLookup(one => one.Redaction.Batch!.Batch);
-
-    private readonly List<ErasedPeriod> _periods =
-    [
-        .. from one in agreed
-           let batch = one.Redaction.Batch
-           where batch is not null
-           select new ErasedPeriod(batch.Batch.Edge, one.Redaction.Channel, one.First, one.Last + ClampedNanoseconds),
-    ];
-
+    private readonly QuoteFinder _finder = new(agreed);
     private readonly AlarmStore _store = state.Get<AlarmTriage>().Store;
     private readonly AgreedIncidents _incidents = state.Get<AgreedIncidents>();
     private readonly Correlation _correlation = state.Get<Correlation>();
     private readonly Dictionary<AlarmId, IReadOnlyList<AlarmKeyField>> _shortenedKeys = []; // Empty for a deleted alarm.
-    private readonly List<AlarmId> _unlinked = [];
+    private readonly List<(AlarmId, bool HasLostEvents)> _unlinked = [];
 
-    /// <summary>Returns the alarms that list no erased event, but have named a user or a lease from one.</summary>
-    public List<AlarmId> Run()
+    /// <summary>Returns the changed alarms of which some revision may list no erased event.</summary>
+    public List<(AlarmId Id, bool HasLostEvents)> Run()
     {
-        var links = _incidents.EraseLinks(_periods);
-        foreach (var id in _store.ListIds()) EraseFrom(id, links);
+        _incidents.EraseLinks(_finder.IsSupplied);
+        foreach (var id in _store.ListIds()) EraseFrom(id);
         foreach (var id in _correlation.Erase(IsErased, _shortenedKeys.Keys.ToHashSet())) _incidents.ForgetEntities(id);
         EraseCopiesInCases();
         state.Get<AgreedSchedules>().RunAgain();
@@ -52,34 +39,33 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
     private static Alarm WithLinks(Alarm alarm, IEnumerable<EntityLink> links) =>
         alarm.Incident is { } incident ? alarm.MovedTo(incident, [.. links]) : alarm;
 
-    private bool IsErased(EventId id) =>
-        _byBatch[id with { Index = 0 }].Any(one => one.Redaction.Indexes.AsSpan().BinarySearch((ushort)id.Index) >= 0);
+    private bool IsErased(EventId id) => _finder.IsErased(id);
 
-    // The table may have dropped the link long ago. A host shows its own name in every event, so there the times prove nothing.
-    private bool IsErasedLeaseOrLogin(EntityLink link) => link.Source is "dhcp" or "vpn" or "login"
-        && _periods.Exists(one => one.Channel == link.Channel && (one.Contains(link.First) || one.Contains(link.Last)));
-
-    private void EraseFrom(AlarmId id, IReadOnlySet<(string Name, string Address)> links)
+    private void EraseFrom(AlarmId id)
     {
         var revisions = _store.ReadRevisions(id);
-        if (revisions.Exists(one => one.Events.Any(IsErased)))
+        if (_finder.HasEvent(revisions))
         {
+            // The ledger and the outputs recognize a revision that lists an erased event by themselves.
+            var isEvident = revisions is [{ Revision: 1 } only] && only.Events.Any(IsErased);
+            if (!isEvident) _unlinked.Add((id, HasLostEvents: true));
             EraseEvents(id, revisions);
         }
-        else if (revisions.Exists(one => one.Links.Any(IsErasedLink)))
+        else if (_finder.HasLink(revisions))
         {
-            if (revisions.Exists(one => one.Links.Any(IsErasedLeaseOrLogin))) _unlinked.Add(id);
-            _store.Replace(revisions.ConvertAll(one => WithLinks(one, one.Links.RemoveAll(IsErasedLink))));
+            if (revisions.Exists(one => one.Links.Any(IsErasedLeaseOrLogin))) _unlinked.Add((id, HasLostEvents: false));
+            _store.Replace(revisions.ConvertAll(one => WithLinks(one, one.Links.RemoveAll(_finder.IsSupplied))));
             _incidents.ForgetEntities(id);
         }
-
-        bool IsErasedLink(EntityLink link) =>
-            (link.Channel.Length > 0 && links.Contains((link.Name, link.Address))) || IsErasedLeaseOrLogin(link);
     }
+
+    // A host shows its own name in every event, so its other events have that too.
+    private bool IsErasedLeaseOrLogin(EntityLink link) => link.Source is "dhcp" or "vpn" or "login" && _finder.IsSupplied(link);
 
     private void EraseEvents(AlarmId id, List<Alarm> revisions)
     {
-        if (revisions.TrueForAll(one => one.Events.All(IsErased)))
+        var listed = revisions.SelectMany(one => one.Events).ToList();
+        if (listed.Count > 0 && listed.TrueForAll(IsErased))
         {
             _store.Remove(id);
             _shortenedKeys[id] = [];

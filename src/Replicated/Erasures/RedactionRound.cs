@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -8,7 +9,7 @@ using Massif.Replicated.Holds;
 namespace Massif.Replicated.Erasures;
 
 /// <summary>A redaction on which the cores agree, with the period of its events in nanoseconds since 1970 UTC.</summary>
-internal sealed record AgreedRedaction(Redaction Redaction, long First, long Last);
+internal sealed record AgreedRedaction(Redaction Redaction, long First, long Last, ErasedTraces? Traces);
 
 /// <summary>
 /// Counts the votes of one post, and settles the batches that then have enough (docs/internals/ledger.md#redactions).
@@ -16,7 +17,8 @@ internal sealed record AgreedRedaction(Redaction Redaction, long First, long Las
 /// <param name="erasure">The erasure before the post.</param>
 /// <param name="quorums">The number of cores and of faults.</param>
 /// <param name="holds">The legal holds of the erasure's tenant.</param>
-internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds)
+/// <param name="alarms">The alarms that they cover.</param>
+internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds, HeldAlarms alarms)
 {
     private const string Misnamed = "the decision names events that their batch does not have in that channel";
 
@@ -42,7 +44,7 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         var redaction = vote.Line is null ? null : Redaction.Parse(vote.Line);
         if (!IsAbout(events, vote.Finding, redaction)) return;
         var key = StoredVote.KeyOf(vote.Batch);
-        var text = FormattableString.Invariant($"{vote.Finding} {vote.First} {vote.Last} {redaction?.Line}");
+        var text = FormattableString.Invariant($"{vote.Finding} {vote.First} {vote.Last} {vote.Traces} {redaction?.Line}");
         var own = new StoredVote(key, core, vote.Finding, Base64Text.Of(Digest.Of(Encoding.UTF8.GetBytes(text))));
         _votes.RemoveAll(one => one.Batch == key && one.Core == core);
         _votes.Add(own);
@@ -83,14 +85,15 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         _record = _record with { Pending = _record.Pending - count };
         HasRepeated |= vote.Finding == BatchFinding.Repeated;
         if (vote.Finding == BatchFinding.Repeated) return;
-        if ((vote.Finding == BatchFinding.Misnamed ? Misnamed : FindHold(events, vote)?.Message) is { } refusal)
+        var agreed = redaction is null ? null : new AgreedRedaction(redaction, vote.First, vote.Last, vote.Traces);
+        if ((agreed is null ? Misnamed : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed)) is { } refusal)
         {
             _record = _record with { Refused = _record.Refused + count, Refusal = _record.Refusal ?? refusal };
             return;
         }
 
         if (vote.Finding == BatchFinding.Unsealed) _record = _record with { Unsealed = _record.Unsealed + 1 };
-        Agreed.Add(new(redaction!, vote.First, vote.Last));
+        Agreed.Add(agreed!);
     }
 
     // The signer may have lied about the time, and a hold may have come since. Nobody vouches for the time of absent events.

@@ -48,7 +48,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         await It.EditAsync("domain", "add", "operator", "reader", "--role", "analyst", "--yes");
         await It.AwaitAsync("^19\n", "search", "Failed", "--count", "--tenant", "acme");
         Assert.Contains(FindName("core1"), place => place.Contains("journal", StringComparison.Ordinal));
-        Assert.Contains(FindName("core1"), place => place.StartsWith("archive", StringComparison.Ordinal));
+        Assert.Contains("archive", FindName("core1"));
 
         Assert.Contains("Events erased: 8.", await It.InAcmeAsync("erase", Subject, "--reason", "Request 14", "--yes"));
         await It.AwaitAsync("hidden +done +done +done +verifying", "erase", "status", "--tenant", "acme");
@@ -102,7 +102,8 @@ public sealed class ErasedNameTests : IAsyncLifetime
         ];
         foreach (var command in commands)
         {
-            var (_, output, error) = await It.TryAsync([.. command, "--tenant", "acme"]);
+            // The provider lists the ledger of all tenants.
+            var (_, output, error) = await It.TryAsync(command[0] == "ledger" ? command : [.. command, "--tenant", "acme"]);
             Assert.True(output.Length > 0, $"{string.Join(' ', command)}: {error}");
             Assert.DoesNotContain(Subject, output + error, StringComparison.Ordinal);
         }
@@ -159,9 +160,10 @@ public sealed class ErasedNameTests : IAsyncLifetime
         {
             if (TryRead(file) is not { } bytes) continue;
             if (bytes.AsSpan().IndexOf(Name) >= 0) places.Add(Path.GetRelativePath(It.DataOf(core), file));
-            // Without its list of erased events, the copy hides nothing.
-            if (Path.GetDirectoryName(file) == archive && !Path.GetFileName(file).StartsWith("erased", StringComparison.Ordinal))
-                File.WriteAllBytes(Path.Combine(copy, Path.GetFileName(file)), bytes);
+            // Without its list of erased events, the copy hides nothing. A view opens only files with the name of a packed one.
+            var name = Path.GetFileName(file).Replace(".new", ".events", StringComparison.Ordinal);
+            if (Path.GetDirectoryName(file) == archive && !name.StartsWith("erased", StringComparison.Ordinal))
+                File.WriteAllBytes(Path.Combine(copy, name), bytes);
         }
 
         var view = ArchiveView.Open(copy);

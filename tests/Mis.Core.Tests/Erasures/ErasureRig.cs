@@ -18,11 +18,13 @@ internal sealed class ErasureRig : ILedgerStore
     private const long Nanoseconds = 1_000_000_000;
 
     private readonly DecisionRig _rig;
+    private readonly RuleDefinition _rule;
     private readonly Dictionary<ulong, PlacedBatch> _archive = [];
     private readonly List<SealedBatch> _sealed = [];
 
-    public ErasureRig(int level = FeatureLevels.Level4)
+    public ErasureRig(int level = FeatureLevels.Level4, RuleDefinition? rule = null)
     {
+        _rule = rule ?? FakeReplica.Rule;
         _rig = new(level, faults: 1);
         Test = NewState();
         Cut(null);
@@ -58,9 +60,13 @@ internal sealed class ErasureRig : ILedgerStore
     }
 
     /// <summary>Orders and seals a batch of failed logins, and returns a name for all of them.</summary>
-    public ErasedEvents Logins(int count, string address = "192.0.2.1")
+    public ErasedEvents Logins(int count, string address = "192.0.2.1") =>
+        Send(FakeReplica.Logins(Second, count, address, channel: "events"), count);
+
+    /// <summary>The same for any batch of the channel <c>events</c>.</summary>
+    public ErasedEvents Send(byte[] batch, int count)
     {
-        var (first, batch) = (Second, FakeReplica.Logins(Second, count, address, channel: "events"));
+        var first = Second;
         _rig.Second += count;
         Cut(batch);
         _rig.Second += 3;
@@ -112,7 +118,7 @@ internal sealed class ErasureRig : ILedgerStore
         Test.Restore(snapshot);
     }
 
-    private TestState NewState() => new(_rig.Domain, RuleSet.Of(FakeReplica.Rule), this);
+    private TestState NewState() => new(_rig.Domain, RuleSet.Of(_rule), this);
 
     private void Cut(byte[]? batch)
     {

@@ -1,0 +1,36 @@
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>Collects the <see cref="ErasedTraces"/> of some events of one batch.</summary>
+public sealed class TraceCollector
+{
+    private readonly Sightings _sightings = new();
+    private readonly byte[] _filter = new byte[ErasedTraces.FilterBytes];
+    private long _first = EventTime.Max, _last = EventTime.Min;
+
+    /// <summary>Adds a valid event.</summary>
+    public void Add(in EventView view)
+    {
+        _first = Math.Min(_first, EventTime.Of(view));
+        _last = Math.Max(_last, EventTime.Of(view));
+        if (view.Stored(EventField.UserName) is { IsEmpty: false } user) Note(ErasedTraces.OfUser(EventText.Decode(user)));
+
+        _sightings.Clear();
+        _sightings.Read(view, Sightings.SourceOf(view), channel: 0, isSample: true);
+        for (var rest = _sightings.Bytes; Sightings.TryTake(ref rest, out var seen, out var names);)
+        {
+            var (name, detail) = (EventText.Decode(names[..seen.NameLength]), EventText.Decode(names[seen.NameLength..]));
+            Note(ErasedTraces.OfLink(EntityLinks.NameOf(seen.Source, name, detail), seen.Address.ToString()));
+        }
+    }
+
+    /// <summary>Returns the traces.</summary>
+    /// <param name="agreedTime">That of the batch, at which the rules count an event whose edge's clock is ahead.</param>
+    public ErasedTraces Finish(long agreedTime) => new(Math.Min(_first, agreedTime), _last, _filter);
+
+    private void Note(string trace)
+    {
+        foreach (var (index, mask) in ErasedTraces.BitsOf(trace)) _filter[index] |= mask;
+    }
+}

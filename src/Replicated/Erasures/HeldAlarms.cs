@@ -1,0 +1,39 @@
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Holds;
+
+namespace Massif.Replicated.Erasures;
+
+/// <summary>The stored alarms of a tenant that a legal hold covers, at one moment.</summary>
+internal sealed class HeldAlarms(AlarmStore store, AgreedHolds holds)
+{
+    private List<(List<Alarm> Revisions, LegalHold Hold)>? _held;
+
+    /// <summary>Returns why a redaction must be refused; null if it changes none of them.</summary>
+    public string? FindRefusal(AgreedRedaction redaction)
+    {
+        if (holds.Current.Holds.Count == 0) return null;
+        _held ??=
+        [
+            .. from id in store.ListIds()
+               let revisions = store.ReadRevisions(id)
+               let hold = holds.Current.Holds.FirstOrDefault(one => Covers(one, revisions[^1]))
+               where hold is not null
+               select (revisions, hold),
+        ];
+        var finder = new QuoteFinder([redaction]);
+        foreach (var (revisions, hold) in _held)
+        {
+            if (finder.HasEvent(revisions) || finder.HasLink(revisions))
+                return $"the legal hold {hold.Name} covers an alarm that quotes these events; see: massif hold ls";
+        }
+
+        return null;
+    }
+
+    // Holds go by arrival. Of replayed events, an alarm knows only that they arrived after their own times.
+    private static bool Covers(LegalHold hold, Alarm alarm) => alarm.Channels
+        .Select(channel => ErasedEvents.ChannelOnHold(ErasedEvents.NameOf(channel)))
+        .Any(channel => hold.Covers(channel, alarm.First, alarm.Replayed ? long.MaxValue : alarm.Last));
+}

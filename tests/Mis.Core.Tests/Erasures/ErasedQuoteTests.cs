@@ -1,0 +1,201 @@
+using System.Text;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Core.Erasures;
+using Massif.Mis.Core.Feeds;
+using Massif.Mis.Core.Ledgers;
+using Massif.Replicated.Erasures;
+using static Massif.Mis.Core.Tests.Erasures.ErasureRig;
+
+namespace Massif.Mis.Core.Tests.Erasures;
+
+/// <summary>An erasure takes from alarms what its events have supplied, and nothing else.</summary>
+public sealed class ErasedQuoteTests
+{
+    private const long Second = 1_000_000_000, Hour = 3_600;
+    private const string Own = "10.0.1.11", Neighbor = "10.0.1.12", Later = "10.0.1.13";
+
+    private static readonly RuleDefinition ByUser = FakeReplica.Rule with { Key = ["user.name"], CloseSeconds = 60 };
+
+    private ErasureRig _rig = new();
+
+    private IReadOnlyList<UnlinkedAlarm> Unlinked => _rig.Test.State.Get<AgreedErasures>().Current.Unlinked;
+
+    [Fact]
+    public void Only_the_links_that_the_events_have_supplied_go()
+    {
+        var spooled = Leases(_rig.Second - Hour, (Own, "pc-1"), (Neighbor, "pc-2"));
+        Leases(_rig.Second - 60, (Later, "pc-3"));
+        foreach (var address in (string[])[Own, Neighbor, Later]) _rig.Logins(2, address);
+        var before = _rig.Alarms;
+        Assert.Equal(["pc-1", "pc-2", "pc-3"], LinksOf(before));
+
+        _rig.Erase(Some(spooled, 0));
+        Assert.Equal(["pc-2", "pc-3"], LinksOf(_rig.Alarms));
+        Assert.Equal($"{before[0].Id}", Assert.Single(Unlinked).Id);
+        Assert.Equal(["pc-2", "pc-3"], LinksOf(ThroughOutput(before)));
+
+        foreach (var address in (string[])[Own, Neighbor]) _rig.Logins(2, address);
+        Assert.Equal(["pc-2", "pc-2", "pc-3"], LinksOf(_rig.Alarms));
+    }
+
+    [Theory]
+    [InlineData(-Hour)]
+    [InlineData(Hour)]
+    public void A_link_stays_unless_its_own_event_is_erased_whatever_the_clock_of_the_edge(long offset)
+    {
+        var earlier = Leases(_rig.Second - (3 * Hour), (Own, "pc-1"));
+        Leases(_rig.Second - (2 * Hour), (Own, "pc-2"));
+        var current = Leases(_rig.Second + offset, (Own, "pc-1"));
+        _rig.Logins(2, Own);
+        _rig.Erase(earlier);
+        Assert.Equal(["pc-1"], LinksOf(_rig.Alarms));
+        _rig.Erase(current);
+        Assert.Empty(LinksOf(_rig.Alarms));
+    }
+
+    [Fact]
+    public void A_vote_with_other_traces_does_not_count()
+    {
+        var events = _rig.Logins(1);
+        Assert.Null(_rig.Decide(events));
+        var vote = _rig.VoteOn(events);
+        _rig.Vote(vote, 1);
+        _rig.Vote(vote with { Traces = vote.Traces! with { First = 0 } }, 4);
+        Assert.Empty(_rig.Redactions.All);
+    }
+
+    [Fact]
+    public void A_hold_on_an_alarm_protects_its_earlier_lease_and_events()
+    {
+        var leases = Leases(_rig.Second, (Own, "pc-1"), (Neighbor, "pc-2"));
+        var earlier = _rig.Logins(1, Own);
+        var hold = new NewHold("case", DateTimeOffset.FromUnixTimeSeconds(_rig.Second + 1));
+        Assert.Null(_rig.Order(DecisionKind.Holds, new HoldDecision(hold).ToText()));
+        _rig.Logins(1, Own);
+
+        foreach (var events in (ErasedEvents[])[Some(leases, 0), earlier])
+        {
+            _rig.Erase(events);
+            Assert.Contains("the legal hold case covers an alarm", _rig.Last.Refusal, StringComparison.Ordinal);
+        }
+
+        Assert.Empty(_rig.Redactions.All);
+        _rig.Erase(Some(leases, 1));
+        Assert.Single(_rig.Redactions.All);
+    }
+
+    [Fact]
+    public void An_alarm_loses_the_name_of_an_event_that_it_omits()
+    {
+        _rig = new(rule: ByUser);
+        var events = Failures([.. Enumerable.Repeat("ann", 64), .. Enumerable.Repeat("bob", 64)]);
+        var before = _rig.Alarms;
+        var omitted = Enumerable.Range(0, 64).Except(before.SelectMany(one => one.Events).Select(id => id.Index)).First();
+        Assert.Equal(["ann", "bob"], KeysOf(before));
+
+        _rig.Erase(Some(events, (ushort)omitted));
+        Assert.Equal(["bob"], KeysOf(_rig.Alarms));
+        Assert.Equal(["bob"], KeysOf(ThroughOutput(before)));
+    }
+
+    [Fact]
+    public void An_output_gets_no_revision_with_the_key_and_other_alarms_unchanged()
+    {
+        _rig = new(rule: ByUser);
+        var first = Failures("ann", "ann", "bob", "bob");
+        Failures("ann", "ann", "bob", "bob");
+        var before = _rig.Alarms;
+        Assert.Equal(2, before.Count(alarm => alarm is { Revision: 2, Related.IsEmpty: false }));
+
+        _rig.Erase(Some(first, 0));
+        var sent = ThroughOutput(before);
+        Assert.Equal(["bob"], KeysOf(sent));
+        Assert.Equal(BytesOfBob(before), BytesOfBob(sent));
+
+        static IEnumerable<byte[]> BytesOfBob(List<Alarm> alarms) =>
+            alarms.Where(alarm => alarm.Key is [{ Value: "bob" }]).Select(alarm => alarm.ToBytes());
+    }
+
+    [Fact]
+    public void An_archive_that_is_not_open_delays_only_the_searches_of_its_tenant()
+    {
+        _rig.Erase(_rig.Logins(1));
+        var known = new KnownRedactions();
+        known.Expect(_rig.Redactions.Last);
+        Assert.False(known.AreHiddenIn(1));
+
+        var archives = new ErasedArchives(_rig.Test.State.Domain, _ => null);
+        Assert.Equal("the archive is not open", archives.Hide(_rig.Redactions, known.MarkHidden));
+        Assert.Equal((false, true), (known.AreHiddenIn(0), known.AreHiddenIn(1)));
+    }
+
+    [Fact]
+    public void A_tenant_learns_that_a_core_waits_but_not_for_whom()
+    {
+        _rig.Erase(_rig.Logins(1));
+        var leaf = _rig.Redactions.Last!.Value;
+        const string Reason = "the output siem has yet to receive more entries than its backlog can take";
+        _rig.Post(1, new(0, [], new("core1", leaf) { Waiting = Reason }, []));
+        _rig.Post(2, new(0, [], new("core2", leaf, leaf) { Waiting = Reason }, []));
+
+        var reasons = _rig.Status.WithoutOtherTenants().Cores.Select(core => core.Waiting).ToList();
+        Assert.Equal([true, false, false, false], reasons.Select(reason => reason is not null));
+        Assert.DoesNotContain("siem", reasons[0], StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<string> LinksOf(List<Alarm> alarms) =>
+        alarms.SelectMany(alarm => alarm.Links).Select(link => link.Name).Order(StringComparer.Ordinal);
+
+    private static IEnumerable<string> KeysOf(List<Alarm> alarms) =>
+        alarms.SelectMany(alarm => alarm.Key).Select(field => field.Value).Distinct().Order(StringComparer.Ordinal);
+
+    /// <summary>Returns what a lagging output gets of some revisions.</summary>
+    private List<Alarm> ThroughOutput(List<Alarm> alarms)
+    {
+        var feed = new Feed(new MemoryDisk(), 1 << 26);
+        feed.BeginCut(1);
+        alarms.ForEach(alarm => feed.Add(alarm));
+        feed.EndCut();
+        var entries = new OutputEntries(feed, (_, _) => null, FeatureLevels.Level4)
+        {
+            ReadRedactions = () => _rig.Redactions,
+            ReadUnlinked = () => Unlinked,
+        };
+        return [.. alarms.Select((_, i) => Alarm.Read(entries.Find((ulong)i + 1, new())!.Value.Entry.Data.Span))];
+    }
+
+    private ErasedEvents Leases(long second, params (string Address, string Host)[] leases) => Send(leases, (draft, lease) =>
+    {
+        draft.TimeObserved = second * Second;
+        draft.Action = EventWord.Of("address_assigned");
+        draft.SetText(EventField.SourceHost, Encoding.UTF8.GetBytes(lease.Host));
+        return lease.Address;
+    });
+
+    private ErasedEvents Failures(params string[] users) => Send(users, (draft, user) =>
+    {
+        draft.TimeObserved = _rig.Second * Second;
+        draft.Outcome = EventOutcome.Failure;
+        draft.SetText(EventField.UserName, Encoding.UTF8.GetBytes(user));
+        return "192.0.2.1";
+    });
+
+    /// <summary>Sends one event for each item. The function fills it in, and returns its source address.</summary>
+    private ErasedEvents Send<T>(T[] items, Func<EventDraft, T, string> fill)
+    {
+        var (builder, draft) = (new BatchBuilder(), new EventDraft());
+        foreach (var item in items)
+        {
+            draft.Reset("line"u8);
+            draft.Channel = EventChannel.Encode("events");
+            Assert.True(IpAddress.TryParse(fill(draft, item), out var address));
+            draft.SetAddress(EventField.SourceAddress, address);
+            Assert.True(builder.TryAdd(draft));
+        }
+
+        return _rig.Send(builder.Build(), items.Length);
+    }
+}

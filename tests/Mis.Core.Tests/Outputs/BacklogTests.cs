@@ -1,0 +1,152 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Feeds;
+using Massif.Reb.Kernel;
+using Massif.Reb.Links;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Mis.Core.Tests.Outputs;
+
+/// <summary>What a lagging output gets after a purge (F11). Each of its batches follows 20 entries of another tenant.</summary>
+public sealed class BacklogTests
+{
+    private const int Others = 20;
+    private const long LimitBytes = 16 * 1024; // For about 12 batches, or 100 other entries.
+    private const string Siem = "outputs:\n  - {name: siem, gateway: gateway1, to: {kind: file}}\n";
+
+    private readonly MemoryDisk _disk = new();
+    private readonly FakeLinks _links = new();
+    private readonly Dictionary<ulong, byte[]> _ordered = []; // By position, which is also their seq.
+    private readonly Feed _feed;
+    private readonly ReplicaKernel _kernel;
+    private readonly OutputProtocol _outputs;
+    private ulong _purged;
+    private long _ticket;
+
+    public BacklogTests()
+    {
+        using var test = new ApiDomain();
+        var domain = test.At(FeatureLevels.Newest);
+        _links.With(domain.Gateways[0].Index);
+        _feed = new(_disk, LimitBytes / 4);
+        _kernel = new(new(domain, new(0), null!, null!, null!, _links, _disk, 1 << 26, 5, static () => 1, new()));
+        _outputs = new(_kernel, _feed, (_, seq) => seq > _purged ? (ReadOnlyMemory<byte>?)_ordered[seq] : null);
+        Define(Siem);
+    }
+
+    private OutputSession Session => _outputs.Sessions.First();
+
+    [Fact]
+    public void An_output_gets_the_same_after_each_purge_and_other_entries_take_no_room()
+    {
+        for (var round = 0; round < 2; round++)
+        {
+            Order(4);
+            var before = DigestsOf(Session);
+            Assert.Equal((int)_feed.Head, before.Length);
+            Assert.Null(Purge(NewCopy()));
+            Assert.Null(_feed.Find(_feed.Head, new()));
+            Assert.Equal(before, DigestsOf(Session));
+            CheckContents(_feed.Backlog, 1, _feed.Head);
+            CheckContents(new(_disk, LimitBytes), 1, _feed.Head);
+        }
+    }
+
+    [Fact]
+    public void What_was_skipped_is_a_gap_for_a_later_output()
+    {
+        Order(1);
+        Assert.Null(Purge(NewCopy()));
+        Define(Siem + "  - {name: late, gateway: gateway1, from: beginning, to: {kind: file}}\n");
+        Assert.Null(Purge(NewCopy()));
+        _outputs.Sessions.Last().SendDigests(1, _feed.Head);
+        Assert.Equal(FrameType.OutputGone, (FrameType)Frames.TypeOf(Assert.Single(_links.Take()).Frame));
+    }
+
+    [Fact]
+    public void A_full_copy_goes_on_when_the_output_has_received_enough()
+    {
+        Order(40);
+        var copy = NewCopy();
+        Assert.Equal("the output siem has yet to receive more entries than its backlog can take", Purge(copy));
+
+        var acked = _feed.Head - (5 * (Others + 1));
+        Session.OnAck(new(Session.Key, 1, acked, 0, 0, ""), default);
+        Assert.Null(Purge(copy));
+        CheckContents(_feed.Backlog, acked + 1, _feed.Head);
+    }
+
+    [Fact]
+    public void A_crash_during_a_copy_leaves_the_earlier_backlog()
+    {
+        Order(3);
+        Assert.Null(Purge(NewCopy()));
+        var carried = _feed.Head;
+        Order(3);
+        _disk.Sync(0);
+        Assert.NotNull(NewCopy().Advance());
+
+        for (var seed = 0; seed < 30; seed++)
+        {
+            var backlog = new OutputBacklog(_disk.Crash(new(seed)), LimitBytes);
+            CheckContents(backlog, 1, Math.Max(carried, backlog.Last));
+        }
+    }
+
+    private void CheckContents(OutputBacklog backlog, ulong first, ulong last)
+    {
+        for (var position = first; position <= last; position++)
+        {
+            var entry = backlog.Find(position, default)!.Entry;
+            Assert.Equal(_ordered.GetValueOrDefault(position, []), entry.Payload?.ToArray());
+            Assert.Equal(_ordered.ContainsKey(position), entry.Skipped is null);
+        }
+    }
+
+    private void Define(string outputs)
+    {
+        _feed.Replace(OutputList.Parse("outputs", outputs, new())!, _feed.OutputsVersion + 1);
+        _outputs.EndTurn(default);
+    }
+
+    private void Order(int batches)
+    {
+        for (var i = 0; i < batches; i++)
+        {
+            _feed.BeginCut(1);
+            for (var other = 0; other < Others; other++)
+                _feed.Add(new PastDecision(1, default, default, "ann", "domain", 2, ["changed"]), tenant: new(1, "acme"));
+            var position = _feed.Position + 1;
+            var batch = _ordered[position] = FakeReplica.Logins((long)position, 1, message: new('x', 500));
+            var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, position);
+            _feed.Apply(new(instance, 0, batch.Length, batch.Length, Digest.Of(batch), 0, 0, Guid.Empty), batch);
+            _feed.EndCut();
+        }
+    }
+
+    private BacklogCopy NewCopy() => new(_kernel, _feed, _outputs, _feed.Head);
+
+    /// <summary>Deletes the feed and the payloads once a copy is complete. Otherwise returns what that waits for.</summary>
+    private string? Purge(BacklogCopy copy)
+    {
+        string? waiting;
+        for (var step = 0; (waiting = copy.Advance()) is not null && step < 10; step++)
+        {
+            _disk.Sync(0);
+            _kernel.EndTurn(default);
+            _kernel.Step(new(HostInputKind.DiskSynced, Ticket: ++_ticket), default);
+        }
+
+        if (waiting is not null) return waiting;
+        _feed.Purge(_feed.Log.CloseFile(), _feed.Head);
+        _purged = _feed.Head;
+        return null;
+    }
+
+    private Digest[] DigestsOf(OutputSession session)
+    {
+        session.SendDigests(1, _feed.Head);
+        return [.. OutputFrames.ReadDigests(Frames.BodyOf(Assert.Single(_links.Take()).Frame), out _, out _)!];
+    }
+}
