@@ -183,8 +183,9 @@ public sealed class TenantArchiveTests : IDisposable
         var run = keeper.RunAsync(stop.Token);
         try
         {
-            await Wait.UntilAsync(() =>
-                run.IsCompleted || (Volatile.Read(ref _reported) >= end && (tenants.Length == 0 || _full is not null)));
+            // The first report can come before each archive has had its turn.
+            bool HasReported() => _holder is null ? tenants.Length == 0 || _full is not null : _full is [_, ..];
+            await Wait.UntilAsync(() => run.IsCompleted || (Volatile.Read(ref _reported) >= end && HasReported()));
             if (!run.IsCompleted) check(keeper);
         }
         finally
