@@ -5,7 +5,6 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
-using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 
 namespace Massif.Backup;
