@@ -506,6 +506,14 @@ paths:
         schema:
           type: string
           enum: [erasure]
+      - name: expired
+        in: query
+        required: false
+        description: 'Positions to leave out, in the format of `expired` in `/v1/archive`. A core with further holes returns
+          409. Default: each core searches what it has.'
+        schema:
+          type: string
+          maxLength: 24576
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -742,6 +750,14 @@ paths:
         schema:
           type: string
           enum: [erasure]
+      - name: expired
+        in: query
+        required: false
+        description: 'Positions to leave out, in the format of `expired` in `/v1/archive`. A core with further holes returns
+          409. Default: each core searches what it has.'
+        schema:
+          type: string
+          maxLength: 24576
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       requestBody:
@@ -864,6 +880,7 @@ paths:
           type: string
           maxLength: 64
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -971,6 +988,7 @@ paths:
           enum: [backup, store]
           default: backup
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: Entries of /v1/cold/objects, one per line.
@@ -1059,6 +1077,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: Signature keys in base64, one per line. Other signatures cannot crowd out theirs.
@@ -1150,6 +1169,7 @@ paths:
       summary: Fill gaps with cold objects that f + 1 cores have signed
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: A JSON array of up to 64 objects, as in /v1/cold/scan.
@@ -1206,6 +1226,7 @@ paths:
           type: string
           maxLength: 16384
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: Batches, in the format of /v1/archive/copy.
@@ -2978,6 +2999,46 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/tenant-keys:
+    get:
+      operationId: getTenantKeys
+      summary: Get this core's keys of tenants
+      description: Other cores may request them too. Those of removed tenants are left out.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TenantKeyList'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+    post:
+      operationId: addTenantKeys
+      summary: Give keys of tenants to this core
+      description: It ignores those of removed tenants, and never replaces a key.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: JSON, like the response of GET.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/removed-tenants/{name}:
     get:
       operationId: getRemovedTenant
@@ -3334,6 +3395,33 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/RestoredEvents'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/erased:
+    post:
+      operationId: restoreErased
+      summary: Hide events that were erased later, before they are uploaded
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      requestBody:
+        required: true
+        description: The text of an erasure.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
         "400":
           $ref: '#/components/responses/Error'
         "403":
@@ -3990,6 +4078,10 @@ components:
         has_write_offs:
           type: boolean
           description: Whether parts of the history have been written off, so that the range may have holes. Absent if not.
+        expired:
+          type: string
+          description: The positions that have expired after the end of a legal hold, by channel, such as `:10-19_40-49,audit:`.
+            The empty name stands for the channels that are not listed. Absent if there are none.
     ArchiveRetention:
       type: object
       description: The time that an archive covers, and what its size limits cost.
@@ -4033,7 +4125,8 @@ components:
           description: The agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.
         held_bytes:
           type: integer
-          description: The size of the files that only legal holds keep from expiry or eviction. Absent if there are none.
+          description: The size of the files that only legal holds keep from expiry or eviction. Absent if none, and in a
+            tenant.
         forecasts:
           type: array
           items:
@@ -4336,6 +4429,11 @@ components:
             format: date-time
           description: The agreed time from which the core needs the objects of each channel. The empty name stands for the
             others.
+        unneeded:
+          type: array
+          items:
+            $ref: '#/components/schemas/ObjectPeriod'
+          description: The later periods that it does not need, after the ends of legal holds. Only if `last` is 0.
     ColdListing:
       type: object
       description: An object in a store. Nothing in it is verified.
@@ -4411,6 +4509,11 @@ components:
           type: string
           format: date-time
           description: The agreed time from which the core needs seals.
+        held:
+          type: array
+          items:
+            $ref: '#/components/schemas/ObjectPeriod'
+          description: The earlier periods that it needs for legal holds. Only if `first` is 0.
     ColdStoreReport:
       type: object
       description: The cold store with which a core is configured.
@@ -4687,9 +4790,6 @@ components:
           type: string
           format: date-time
           description: Until when its cold store has locked objects with erased events. Absent if it has none.
-        quoting_epoch:
-          type: integer
-          description: The epoch whose first state, which it keeps until the next, can quote erased events. Absent for none.
     CoreFeatures:
       type: object
       description: The response of `GET /v1/features`. It describes one core and differs from core to core.
@@ -5813,6 +5913,9 @@ components:
         events:
           type: integer
           description: The number of its events. Absent if unknown.
+        tenant:
+          type: string
+          description: The only tenant that lacks it. Absent if all do.
     HistoryResponse:
       type: object
       description: The most recent decisions, up to 1,000.
@@ -6254,6 +6357,22 @@ components:
         attestation:
           $ref: '#/components/schemas/Attestation'
           description: What the warden says.
+    ObjectPeriod:
+      type: object
+      description: A period of agreed time in the cold store.
+      required: [channel, since, until]
+      properties:
+        channel:
+          type: string
+          description: A channel with its own files; otherwise empty.
+        since:
+          type: string
+          format: date-time
+          description: Its start.
+        until:
+          type: string
+          format: date-time
+          description: Its end.
     OffloadResponse:
       type: object
       description: The progress of an offload.
@@ -6578,6 +6697,13 @@ components:
         needs_epoch:
           type: boolean
           description: Whether that waits for the next epoch, because the first state of this one still has the tenant.
+        locked_objects:
+          type: integer
+          description: The number of its cold objects that the store does not delete. Absent if there are none.
+        locked_until:
+          type: string
+          format: date-time
+          description: When the last of their locks ends. Absent if the store names no time.
     RenewalGrant:
       type: object
       description: The right of a warden to renew its core once.
@@ -6865,9 +6991,11 @@ components:
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
           description: The retention of the archive. Absent if it is disabled or not open.
-        held_bytes_of_tenants:
-          type: integer
-          description: The size of the files of other tenants that only legal holds keep. Absent if there are none.
+        full_tenants:
+          type: array
+          items:
+            type: string
+          description: Up to 64 tenants whose intake waits, because legal holds leave no room. Absent if there are none.
         keeps:
           $ref: '#/components/schemas/DomainArchive'
           description: The effective retention and store, with only the current key. Absent without an archive, and before
@@ -7538,6 +7666,28 @@ components:
         pin:
           type: string
           description: The digest of the whole description, with which a token lets an agent verify it.
+    TenantKey:
+      type: object
+      description: A random key that encrypts a tenant's events in backups and in the cold store. It has the format of a cold
+        key.
+      required: [tenant, key]
+      properties:
+        tenant:
+          type: string
+          description: The name of the tenant.
+        key:
+          type: string
+          description: The secret, as 64 lowercase hexadecimal digits.
+    TenantKeyList:
+      type: object
+      description: Secret keys of tenants.
+      required: [keys]
+      properties:
+        keys:
+          type: array
+          items:
+            $ref: '#/components/schemas/TenantKey'
+          description: The keys.
     TokensResponse:
       type: object
       description: The query tokens of a domain.
