@@ -141,7 +141,7 @@
 - name: A batch is selected whole if one of its events is
   patches:
     - file: src/Replicated/Preparation/EventSelector.cs
-      find: 'if (chosen.Count == index && refused.IsEmpty) return'
+      find: 'if (chosen.Count == index && refused.IsEmpty && missing.IsEmpty) return'
       replace: 'if (chosen.Count > 0) return'
   scenario: Outputs
   replicas: 4
