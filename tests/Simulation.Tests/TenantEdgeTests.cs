@@ -36,8 +36,12 @@ public sealed class TenantEdgeTests
         Run((world, prng) => new FullEdges(world, prng), ruled: null);
 
     [Fact]
-    public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() =>
-        Run((world, _) => new OwnOrders(world), ruled: null);
+    public void An_edge_gets_the_commands_and_configurations_of_its_owner_only()
+    {
+        var received = new List<string>();
+        Run((world, _) => new OwnOrders(world, received), ruled: null);
+        Assert.Equal(["192.0.2.1 and 192.0.2.1", "192.0.2.2 and 192.0.2.2"], received);
+    }
 
     private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled, string? smallest = null)
     {
@@ -226,7 +230,7 @@ public sealed class TenantEdgeTests
         }
     }
 
-    private sealed class OwnOrders(DomainWorld world) : Driver
+    private sealed class OwnOrders(DomainWorld world, List<string> received) : Driver
     {
         private static readonly (string Tenant, string Address)[] Orders =
             [(TenantCast.Observed, "192.0.2.1"), (DomainTenant.DefaultName, "192.0.2.2"), (TenantCast.Rival, "192.0.2.3")];
@@ -249,11 +253,8 @@ public sealed class TenantEdgeTests
 
         public override void BeforeHealing()
         {
-            foreach (var (edge, (_, address)) in world.Edges.Cast<LineEdge>().Zip(Orders))
-            {
-                Assert.Equal([address], edge.Commands!.Commands.Keys);
-                Assert.Equal([address], edge.Fleet!.View!.Texts.Values);
-            }
+            foreach (var edge in world.Edges.Cast<LineEdge>())
+                received.Add($"{string.Join(',', edge.Commands!.Commands.Keys)} and {string.Join(',', edge.Fleet!.View!.Texts.Values)}");
         }
     }
 }

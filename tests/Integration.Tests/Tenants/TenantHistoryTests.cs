@@ -39,7 +39,7 @@ public sealed class TenantHistoryTests : IAsyncLifetime
         var all = Rows(await SearchAsync("all", Word, "--json"));
         Assert.Equal(6, all.Count(one => one.GetRawText().Contains($"of-{one.GetProperty("massif.tenant")}", StringComparison.Ordinal)));
         Assert.Equal(all.Select(Created).Order(), all.Select(Created));
-        const string Forged = "stats count() as n | eval massif.tenant = \"beta\"";
+        const string Forged = "stats count() as n by process.name | eval massif.tenant = \"beta\"";
         foreach (var stages in new[] { "stats count() as n by massif.tenant", "stats count() as n by process.name", Forged })
         {
             var rows = Rows(await SearchAsync("all", $"{Word} | {stages}", "--json"));
