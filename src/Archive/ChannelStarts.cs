@@ -60,7 +60,7 @@ internal sealed class ChannelStarts
         if (_starts.Count > 0 || File.Exists(_path)) Save();
     }
 
-    /// <summary>Gets what has expired after held events. Those positions stay complete here.</summary>
+    /// <summary>Gets the ranges that have expired after held events. Those positions stay complete here.</summary>
     public ArchiveHoles Holes { get; }
 
     /// <summary>Gets the holes of each channel. One that is not apart has those of the shared files too.</summary>

@@ -187,7 +187,7 @@ public sealed class ColdTier : IColdHost
         }
     }
 
-    /// <summary>Gets what the sweeps have done.</summary>
+    /// <summary>Gets the counters of the sweeps.</summary>
     public SweepCounts Swept => _writer.Swept;
 
     /// <summary>Deletes the objects that no core needs, given the <see cref="Needs"/> of all other cores. Returns their number.</summary>

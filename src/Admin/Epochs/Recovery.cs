@@ -14,7 +14,7 @@ namespace Massif.Admin;
 /// <param name="Yes">Whether not to ask.</param>
 internal sealed record RecoveryOptions(IReadOnlyCollection<string> Lost, IReadOnlyCollection<string> Without, string? State, bool Yes)
 {
-    /// <summary>Gets what is called with the chosen state, before anything is changed.</summary>
+    /// <summary>Gets the action that receives the chosen state, before anything is changed.</summary>
     public Action<ReadOnlyMemory<byte>> OnState { get; init; } = static _ => { };
 }
 

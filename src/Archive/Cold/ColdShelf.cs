@@ -25,7 +25,7 @@ public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFil
     private readonly CopyNumbers _copies = new(ColdOptions.UnpredictableBelow(long.MaxValue));
     private volatile bool _enforcesLocks;
 
-    /// <summary>Gets what the sweeps have done.</summary>
+    /// <summary>Gets the counters of the sweeps.</summary>
     public SweepCounts Swept { get; } = new();
 
     private IColdStore Store => options.Store;

@@ -22,7 +22,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
     /// <summary>Gets the newer objects of each tenant except the default one.</summary>
     public Dictionary<string, RestorePlan> Tenants { get; init; } = [];
 
-    /// <summary>Gets what must be in effect before the cores get any events; null if it already is.</summary>
+    /// <summary>Gets the holds and erasures to apply before the cores get any events; null if they are applied.</summary>
     public LaterDecisions? Later { get; init; }
 
     private Manifest Manifest => backup.Manifest;

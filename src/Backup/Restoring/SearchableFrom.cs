@@ -13,7 +13,7 @@ internal sealed record SearchableFrom(IReadOnlyList<ArchiveResponse> Ranges, Vot
     public static async Task<SearchableFrom> ReadAsync(VotingClient client, DomainDescription domain, CancellationToken cancel) =>
         new(await new ArchiveClient(client).GetRangesAsync(cancel), new(domain.Quorums.Faults));
 
-    /// <summary>Gets what has expired on f + 1 cores after the end of a legal hold.</summary>
+    /// <summary>Gets the ranges that have expired on f + 1 cores after the end of a legal hold.</summary>
     public ExpiredRanges Expired { get; } = ExpiredRanges.ClaimedBy(
         Votes.Faults + 1, [.. Ranges.Select(range => ExpiredRanges.Parse(range.Expired ?? "")).OfType<ExpiredRanges>()]);
 

@@ -68,7 +68,7 @@ public sealed class OutputProtocol : IProtocol
     /// <summary>Gets the outputs that operators have defined, as this replica sees them.</summary>
     internal IEnumerable<OutputSession> Sessions => _sessions.Where(session => !session.Definition.IsOfBroker);
 
-    /// <summary>Gets what reads the entries for them.</summary>
+    /// <summary>Gets the reader of the outputs' entries.</summary>
     internal OutputEntries Entries { get; }
 
     private bool HasTopics => _feed.Topics?.Table.Version > 0;

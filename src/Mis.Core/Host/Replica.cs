@@ -129,7 +129,7 @@ public sealed class Replica
     /// <summary>Gets the rate quotas; null if no tenant has one.</summary>
     internal TenantRates? Rates { get; }
 
-    /// <summary>Gets what stops the intake of tenants without room; null in a domain without tenants.</summary>
+    /// <summary>Gets the quota that stops the intake of tenants without room; null in a domain without tenants.</summary>
     internal FullTenants? Full { get; }
 
     /// <summary>Gets the protocol of the fleet; null below feature level 3.</summary>

@@ -42,7 +42,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     /// <summary>Gets whether the last comparison found a lasting lock on each readable object that needs one.</summary>
     public bool AreLocked => _areLocked;
 
-    /// <summary>Gets what the sweeps have done.</summary>
+    /// <summary>Gets the counters of the sweeps.</summary>
     public SweepCounts Swept => shelf.Swept;
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
