@@ -97,6 +97,7 @@ public sealed class AgreedErasureTests
         _rig.Erase(_events with { Second = 5 });
         Assert.Equal((2, null), (_rig.Last.Refused, _rig.Redactions.Last));
         Assert.Contains("the legal hold case", _rig.Last.Refusal, StringComparison.Ordinal);
+        Assert.DoesNotContain("alarm", _rig.Last.Refusal, StringComparison.Ordinal); // The held alarm would stop it too.
     }
 
     [Fact]

@@ -98,7 +98,7 @@ public sealed class BacklogTests
     {
         for (var position = first; position <= last; position++)
         {
-            var entry = backlog.Find(position, default)!.Entry;
+            var entry = Assert.IsType<CarriedEntry>(backlog.Find(position, default)).Entry;
             Assert.Equal(_ordered.GetValueOrDefault(position, []), entry.Payload?.ToArray());
             Assert.Equal(_ordered.ContainsKey(position), entry.Skipped is null);
         }
