@@ -26,7 +26,7 @@ internal static class Membership
             {
                 if (session.Domain.Find(id) is { Role: not NodeRole.Retired })
                     throw Failure.Invalid($"{id} already belongs to the domain.");
-                if (AddressOf(id, ids, addresses) is not { } host)
+                if ((AddressOf(id, ids, addresses) ?? LoopbackOf(session.Domain)) is not { } host)
                     throw Failure.Invalid($"{id} has no address: add --address {id}=HOST");
                 if (AddressError(session.Domain, id, host) is { } unreachable) throw Failure.Invalid(unreachable);
                 if (BrokerPlan.Error(session.Domain, ports) is { } tooOld) throw Failure.Invalid(tooOld);
@@ -136,6 +136,13 @@ internal static class Membership
     internal static string? AddressOf(string id, string[] ids, string[] addresses) =>
         addresses.FirstOrDefault(address => address.StartsWith(id + "=", StringComparison.Ordinal))?[(id.Length + 1)..]
         ?? addresses.FirstOrDefault(address => !ids.Any(other => address.StartsWith(other + "=", StringComparison.Ordinal)));
+
+    // Only a node on the same machine can reach cores that are all on loopback.
+    private static string? LoopbackOf(DomainDescription domain)
+    {
+        var hosts = domain.Replicas.SelectMany(core => core.Addresses).Select(address => address.Host).ToList();
+        return hosts.TrueForAll(AddressWarning.IsLoopback) ? hosts.FirstOrDefault() : null;
+    }
 
     private static DomainNode Find(DomainSession session, string id, IEnumerable<ListedMember>? members = null)
     {

@@ -101,7 +101,7 @@ internal static class DomainCommand
         var rights = new Option<string?>("--role")
         {
             Description = "Role of an operator. An admin can sign any change and approve proposals; an analyst manages rules and alarms " +
-                "and proposes commands; a holder can only read and endorse the ledger.",
+                "and proposes commands; a holder can only read and endorse the ledger. Default with --tenant: analyst.",
         };
         rights.AcceptOnlyFromAmong("admin", "analyst", "holder");
         var channels = new Option<string[]>("--channel")
@@ -113,7 +113,8 @@ internal static class DomainCommand
         var address = new Option<string[]>("--address")
         {
             Description = "Host name or IP address of the new node (HOST), or of one of several (ID=HOST). Members and partners also " +
-                "accept HOST:PORT. With a node's first member, NODE=HOST sets where the node listens for its members. Repeatable.",
+                "accept HOST:PORT. With a node's first member, NODE=HOST sets where the node listens for its members. Repeatable. " +
+                "Default for a node: that of the cores, if they are on loopback.",
             HelpName = "[ID=]HOST",
         };
         var spare = new Option<bool>("--spare") { Description = "Add a member that stores nothing and is used only under high load." };
@@ -140,7 +141,8 @@ internal static class DomainCommand
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
-            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) is not ("analyst" or "holder"))
+            var operatorRole = RoleOfOperator(result.GetValue(role), result.GetValue(rights), result.GetValue(tenants));
+            if (result.GetValue(channels) is [_, ..] && operatorRole is not ("analyst" or "holder"))
                 result.AddError("--channel applies only to an operator with --role analyst or --role holder.");
             if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
             if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel" or "warden")
@@ -148,7 +150,7 @@ internal static class DomainCommand
             if (result.GetResult(tenants) is not null && result.GetValue(role) is not ("edge" or "gateway" or "operator" or "console"))
                 result.AddError("--tenant applies only to edges, gateways, operators, and consoles.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
-            if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
+            if (result.GetValue(role) == "operator" == operatorRole is not null) return;
             result.AddError("An operator needs --role admin, analyst or holder; --role applies only to operators.");
         });
         command.Bind(async (parse, session, cancel) =>
@@ -156,7 +158,8 @@ internal static class DomainCommand
             var (names, hosts, requested) = (parse.GetValue(ids)!, parse.GetValue(address)!, ports.Read(parse));
             if (parse.GetValue(role) is "operator" or "console")
             {
-                var what = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "console", ignoreCase: true);
+                var operatorRole = RoleOfOperator(parse.GetValue(role), parse.GetValue(rights), parse.GetValue(tenants));
+                var what = Enum.Parse<OperatorRole>(operatorRole ?? "console", ignoreCase: true);
                 return await OperatorMembership.AddAsync(
                     session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(organization),
                     parse.GetValue(yes), cancel, TenantChange.TenantOfOperator(session, parse.GetValue(tenants) ?? []));
@@ -188,6 +191,9 @@ internal static class DomainCommand
             "massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12  # run one edge on two machines",
             "massif domain add core core2 core3 core4 --address core2=10.0.1.2 --address core3=10.0.1.3 --address core4=10.0.1.4");
     }
+
+    private static string? RoleOfOperator(string? added, string? chosen, string[]? tenants) =>
+        chosen ?? (added == "operator" && tenants is [_, ..] ? "analyst" : null);
 
     private static Command Remove()
     {
