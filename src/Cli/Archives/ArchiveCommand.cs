@@ -68,7 +68,7 @@ internal static class ArchiveCommand
         var command = new Command(
             "backup",
             "Copy the events that the cores have stored into a directory, and verify them against the ledger. A later run copies only " +
-            "what the directory lacks, and nothing is ever deleted from it. The files are not encrypted. To restore them, set " +
+            "what the directory lacks, and deletes only erased events from it. The files are not encrypted. To restore them, set " +
             "core.archive.restore_from in the node.yaml of a core.\n\n" +
             "Exit status:\n0: The backup has every searchable event.\n1: It is incomplete, or the directory cannot be used.\n" +
             "2: Invalid arguments or configuration.")

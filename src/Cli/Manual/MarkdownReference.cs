@@ -51,7 +51,14 @@ internal sealed partial class MarkdownReference(TextWriter output)
         var options = page.Options.Where(option => option.Text != DomainLocation.Help).ToList();
         var hasDomain = options.Count < page.Options.Count;
         var hasTenant = options.RemoveAll(option => option.Text == TenantOption.Help) > 0;
-        string?[] parts = [hasDomain ? DomainOption : null, hasTenant ? TenantLabel : null, options.Count > 0 ? "OPTIONS" : null];
+        var hasDryRun = options.RemoveAll(option => option.Text == Confirmation.DryRunHelp) > 0;
+        string?[] parts =
+        [
+            hasDomain ? DomainOption : null,
+            hasTenant ? TenantLabel : null,
+            hasDryRun ? Confirmation.DryRun : null,
+            options.Count > 0 ? "OPTIONS" : null,
+        ];
         var others = string.Join(' ', parts.OfType<string>().DefaultIfEmpty(DomainOption).Select(part => $"[{part}]"));
         Block(["```text", .. page.Synopsis.Select(line => line.Replace("[OPTIONS]", others, StringComparison.Ordinal)), "```"]);
         Table("Argument", page.Arguments.Select(argument => ($"`{argument.Label}`", argument.Text)));

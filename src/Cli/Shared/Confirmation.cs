@@ -7,10 +7,11 @@ namespace Massif.Cli;
 internal static class Confirmation
 {
     public const string Yes = "--yes", DryRun = "--dry-run";
+    public const string DryRunHelp = "Show the changes without making them.";
     private const int PauseSeconds = 5;
 
     /// <summary>Makes <c>--dry-run</c>. A command that has it also gets <c>--yes</c>.</summary>
-    public static Option<bool> DryRunOption() => new(DryRun) { Description = "Show the changes without making them." };
+    public static Option<bool> DryRunOption() => new(DryRun) { Description = DryRunHelp };
 
     /// <summary>Returns whether the command line sets a flag, also on a parent as in <c>rules add --dry-run sigma</c>.</summary>
     public static bool IsSet(ParseResult parse, string flag)
