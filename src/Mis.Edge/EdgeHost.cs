@@ -245,7 +245,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _durability.PassPositions(now.Now);
         Modules.Space.Apply(Tenants, now.Now);
         Tenants.Pauses.ResumeDue(now.Now);
-        _reports.ReportQuotas(now);
+        _reports.ReportPausedTenants(now);
         Modules.EndTurn(_reports, now);
         Modules.Quiet.Promise(_path, now);
         _path.Accepts = true;

@@ -84,6 +84,7 @@ public sealed partial class EdgeNode : INode
             options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger, reader);
         var now = _runtime.Clock.Read();
         _host = new(options, PartsOf(config, _runtime.Links), parts, now, _commands.Enforcement, accessPoints, _members, packers);
+        if (_host.TenantWarning is { } stopped) LogTenantsStopped(logger, stopped);
         _fleetFile = FleetFile.Open(_host.Modules.Fleet.Link, config.Options.DataDirectory);
         _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger) { CentralSteps = () => _applier?.Current.Steps ?? [] };

@@ -76,3 +76,10 @@
       find: 'if (tenant.HasLostEvents) return;'
       replace: ''
   test: SharedEdgeTests.A_tenant_that_was_cut_off_without_draining_returns_only_with_a_restart
+
+- name: A tenant that sends in bursts overtakes while the cores lag
+  patches:
+    - file: src/Mis.Edge/Streams/ServedBatches.cs
+      find: '_coresLag ? LaggingBusyMilliseconds : BusyMilliseconds'
+      replace: 'BusyMilliseconds'
+  test: SharedEdgeTests.While_the_cores_lag_a_tenant_that_sends_in_bursts_does_not_overtake_the_others

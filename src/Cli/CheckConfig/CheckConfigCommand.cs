@@ -77,6 +77,7 @@ internal static partial class CheckConfigCommand
         var errors = new List<ConfigError>(NodeConfig.Check(path, EdgeOptions.Read));
         var rules = NodeOptions.RulesFileIn(path);
         if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples, DomainOf(path), warnings)); // A missing file is reported.
+        if (errors.Count == 0) warnings?.UnionWith(FindUnservedTenants(path));
         return errors;
     }
 
@@ -103,6 +104,18 @@ internal static partial class CheckConfigCommand
     /// <summary>Returns the domain of a node; null if its files have errors, which are reported elsewhere.</summary>
     private static DomainDescription? DomainOf(string path) =>
         NodeOptions.Load(path, EdgeOptions.Read).Options is { } options ? NodeConfig.LoadDomain(options).Domain : null;
+
+    // Such an edge starts for the sake of its other tenants.
+    private static IEnumerable<string> FindUnservedTenants(string path)
+    {
+        if (NodeOptions.Load(path, EdgeOptions.Read).Options is not { Edge: { } edge } options || !edge.Tenants.Any()) yield break;
+        if (NodeConfig.LoadDomain(options).Domain is not { } domain || domain.Find(options.Id) is not { } self) yield break;
+        foreach (var (name, _) in edge.Tenants)
+        {
+            if (domain.WhyNotServed(self, name) is { } reason)
+                yield return $"Warning: {path}: the edge will not read the inputs of the tenant {name}, because {reason}.";
+        }
+    }
 
     private static byte[]? ReadOrNull(string path)
     {

@@ -59,8 +59,9 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             Report(EventActions.Loss, "events that this shared edge had accepted may be lost", now, tenant: tenant.Name);
     }
 
-    public void ReportQuotas(in ClockReading now)
+    public void ReportPausedTenants(in ClockReading now)
     {
+        if (path.Accepts && path.Tenants.TakeNewWarning() is { } stopped) Report(EventActions.Refused, stopped, now);
         while (path.Tenants.Pauses.TakeReport() is { } tenant)
         {
             var cause = tenant.FullUntil > now.Now

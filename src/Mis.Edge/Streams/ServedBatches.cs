@@ -35,6 +35,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
 
     private const int BurstMilliseconds = 100;
     private const int BusyMilliseconds = 1_000; // For so long after a large batch, its tenant does not count as quiet.
+    private const int LaggingBusyMilliseconds = 10_000; // The same while the cores lag: a busy tenant's turns are then seconds apart.
 
     private readonly Dictionary<ushort, OpenBatch> _byTenant = [];
     private readonly LinkedList<OpenBatch> _open = []; // Oldest first.
@@ -45,6 +46,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private readonly BatchBuilder _builder = new();
     private OpenBatch? _last; // Events of one tenant often follow each other.
     private bool _wasPrompt;
+    private bool _coresLag;
     private int _openBytes;
     private int _awaited; // The open batches for which a sender waits.
     private Instant? _pausedUntil;
@@ -108,6 +110,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     /// <summary>Closes the batches that are due, as far as the budget allows.</summary>
     public void CloseDue(long trusted, bool coresLag, in ClockReading now)
     {
+        _coresLag = coresLag;
         while (NextDeadline <= now.Now)
         {
             // While both kinds wait, they alternate, so that neither can starve the other.
@@ -138,7 +141,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private void Open(OpenBatch batch, long firstTime, Instant now)
     {
         (batch.Since, batch.FirstTime, batch.IsAwaited) = (now, firstTime, false);
-        batch.IsQuiet = !(now < batch.BusyUntil);
+        batch.IsQuiet = !(now < batch.LastLarge?.PlusMilliseconds(_coresLag ? LaggingBusyMilliseconds : BusyMilliseconds));
         _open.AddLast(batch.AsOpen);
     }
 
@@ -160,7 +163,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         batch.AsPrompt.List?.Remove(batch.AsPrompt);
         _open.Remove(batch.AsOpen);
         if (batch.IsAwaited) _awaited--;
-        batch.BusyUntil = batch.Events.Count >= BatchTimer.BusyEvents ? now.Now.PlusMilliseconds(BusyMilliseconds) : null;
+        if (batch.Events.Count >= BatchTimer.BusyEvents) batch.LastLarge = now.Now;
         _openBytes -= batch.Events.MemoryBytes;
         while (batch.Events.Count > 0)
         {
@@ -198,7 +201,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
 
         public Instant PromptSince { get; set; }
 
-        public Instant? BusyUntil { get; set; }
+        public Instant? LastLarge { get; set; }
 
         public long FirstTime { get; set; }
 

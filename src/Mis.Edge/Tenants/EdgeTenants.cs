@@ -25,6 +25,7 @@ internal sealed class EdgeTenants
     private IReadOnlyList<StepOptions> _centralSteps = [];
     private Instant? _earliest; // Not after the deadline of any served tenant that is not touched.
     private volatile string? _warning;
+    private string? _reportedWarning;
 
     /// <summary>Creates the tenants of the inputs. Those of enrolled agents are added when they connect.</summary>
     public EdgeTenants(EdgeOptions options, SourceParts parts, SourceWatch sources, Func<string, bool> isDetailOn)
@@ -81,6 +82,9 @@ internal sealed class EdgeTenants
         if (_served[^1].Refusal is not null) UpdateWarning();
         return _served[^1];
     }
+
+    /// <summary>Returns the <see cref="Warning"/> once after each change; otherwise null.</summary>
+    public string? TakeNewWarning() => _reportedWarning == _warning ? null : _reportedWarning = _warning;
 
     /// <summary>Notes that a served tenant has an event, which can bring its deadline forward.</summary>
     public void Touch(TenantPath tenant)

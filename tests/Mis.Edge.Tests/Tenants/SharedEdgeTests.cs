@@ -176,6 +176,27 @@ public sealed class SharedEdgeTests
     }
 
     [Fact]
+    public void While_the_cores_lag_a_tenant_that_sends_in_bursts_does_not_overtake_the_others()
+    {
+        const int Busy = 100, Bursty = Busy + 1;
+        using var edge = new SharedEdge(tenants: Bursty); // No core answers it.
+        SendBursts(Bursty);
+        edge.Pass(Bursty * ServedBatches.LaggingMilliseconds);
+        SendBursts(Busy);
+        edge.Pass(1_500);
+        edge.Send(Bursty, "next");
+        edge.Pass(100);
+        Assert.DoesNotContain("next", edge.MessagesOf(Bursty));
+        edge.Pass(Bursty * ServedBatches.LaggingMilliseconds);
+        Assert.Contains("next", edge.MessagesOf(Bursty));
+
+        void SendBursts(int tenants)
+        {
+            for (var i = 0; i < tenants * BatchTimer.BusyEvents; i++) edge.Send(1 + (i / BatchTimer.BusyEvents), "line");
+        }
+    }
+
+    [Fact]
     public void Events_of_any_size_keep_their_order_through_full_batches()
     {
         using var edge = new SharedEdge();
@@ -217,7 +238,7 @@ public sealed class SharedEdgeTests
         edge.Send(1, "late");
         edge.Ask(1, question: 7);
         edge.Pass(2_000);
-        Assert.Equal(["edge started", "spooled"], edge.Batches().SelectMany(batch => batch.Messages));
+        Assert.Equal(["edge started", "spooled", edge.Host.TenantWarning], edge.Batches().SelectMany(batch => batch.Messages));
         Assert.Empty(edge.Answers());
         Assert.Equal(1, edge.Counters.Of("massif_tenant_dropped_events_total{tenant=\"t1\"}").Value);
         Assert.Contains("the domain does not list t1", edge.Host.TenantWarning, StringComparison.Ordinal);
