@@ -58,9 +58,9 @@ internal static class AgentInvitations
     {
         if (view.SourceEdges.Count == 0) throw Failure.Invalid($"No edge serves the tenant {view.Tenant.Name}.");
         var candidates = id is null && view.OwnEdges.Count > 0 ? view.OwnEdges : view.SourceEdges;
-        return candidates.Where(one => one.Id == (id ?? one.Id)).ToList() is [var edge]
-            ? edge
-            : throw Failure.Invalid($"Choose an edge with --edge: {string.Join(", ", view.SourceEdges)}.");
+        if (candidates.Where(one => one.Id == (id ?? one.Id)).ToList() is [var edge]) return edge;
+        var cause = id is null || view.Tenant.IsDefault ? "" : $"{id} does not serve the tenant {view.Tenant.Name}. ";
+        throw Failure.Invalid($"{cause}Choose an edge with --edge: {string.Join(", ", view.SourceEdges)}.");
     }
 
     /// <summary>Returns the paths if they are absolute, and can be put in single quotes for a shell and for YAML.</summary>

@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Admin;
@@ -74,9 +75,12 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
         // The rest of a preview is about the default tenant.
         var cores = from core in await ArchiveTrial.PreviewAsync(session, next, cancel)
                     select core.Preview is { Keeps: not null } preview
-                        ? core with { Preview = new() { Keeps = archive, Expired = preview.Expired } }
+                        ? core with { Preview = new() { Keeps = archive, Expired = preview.Expired, SharedChannels = SharedIn(preview) } }
                         : core;
         return new(archive, archive != own, next.ArchiveShortened, [], [.. cores]);
+
+        List<string> SharedIn(ArchivePreview preview) =>
+            [.. preview.SharedChannels.Where(channel => channel.StartsWith($"{Tenant}/", StringComparison.Ordinal))];
     }
 
     private DomainDescription NextWith(DomainArchive archive)

@@ -15,6 +15,17 @@ internal static class HoldOperations
     public static IEnumerable<DomainTenant> ChosenTenants(this DomainSession session, bool isAll) =>
         isAll && session.Tenant == DomainTenant.DefaultName ? session.Domain.PresentTenants() : [session.View!.Tenant];
 
+    /// <summary>Returns why a proposal's signatures cannot lift its hold; null if they may, or it lifts none.</summary>
+    public static async Task<string?> FindMissingForLiftAsync(this OperationContext context, SignedText proposal, CancellationToken cancel)
+    {
+        if (proposal.Kind != DecisionKind.Holds || HoldDecision.Parse(proposal.Text, new())?.Lift is not { } name) return null;
+        var hold = (await context.ReadHoldsAsync(cancel)).FirstOrDefault(one => one.Name == name);
+        if (hold is null || hold.ProtectedUntil <= DateTimeOffset.UtcNow) return null;
+        var earlier = hold.Administrators.Select(one => one.Id).ToList();
+        if (earlier.Count(proposal.Signers.Contains) >= 2) return null;
+        return $"the hold needs two signatures of those who were administrators when it was added: {string.Join(", ", earlier)}";
+    }
+
     /// <summary>Returns the holds that are in effect.</summary>
     public static Task<IReadOnlyList<LegalHold>> ReadHoldsAsync(this OperationContext context, CancellationToken cancel) =>
         context.ReadHoldsAsync(context.Tenant, cancel);

@@ -39,6 +39,10 @@ internal static class AlarmChoice
         return ids;
     }
 
+    /// <summary>Returns the ID in a text such as <c>acme/1db601c0</c>; any other text as it is.</summary>
+    public static string WithoutTenant(string text) =>
+        text.Split('/') is [not DomainTenant.All and var tenant, var id] && DomainNames.IsValid(tenant) ? id : text;
+
     /// <summary>Makes the option for the severities to list.</summary>
     public static Option<string[]> SeverityOption()
     {
@@ -122,9 +126,6 @@ internal static class AlarmChoice
                 result.AddError($"\"{token}\" is not an alarm ID: expected 32 hex digits, or a prefix of at least 6");
         }
     }
-
-    private static string WithoutTenant(string text) =>
-        text.Split('/') is [not DomainTenant.All and var tenant, var id] && DomainNames.IsValid(tenant) ? id : text;
 
     private sealed class IdArgument<T>(string name) : Argument<T>(name), TenantOption.IQualified;
 }

@@ -62,7 +62,7 @@ internal sealed class AlarmListing(ParseResult parse, string[]? severities, Alar
         if (list.Dropped == 0) yield break;
         yield return string.Create(
             CultureInfo.InvariantCulture,
-            $"{list.Dropped:N0} older alarm revisions were evicted. For the eviction order, see: massif alarm ls --help");
+            $"{list.Dropped:N0} older alarm revisions were evicted or erased. For the eviction order, see: massif alarm ls --help");
     }
 
     private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Globalization;
 using Massif.Admin;
 using Massif.Contracts;
 using Massif.Domain;
@@ -18,7 +20,7 @@ internal static class RetentionCommand
 
     private static Command Set()
     {
-        var days = new Argument<int>("DAYS") { Description = "How many days to keep events." };
+        var days = new Argument<int>("DAYS") { Description = "How many days to keep events.", CustomParser = ParseDays };
         var channel = new Option<string?>("--channel") { Description = "Set it only for this channel's new events.", HelpName = "NAME" };
         // The change is the provider's, so the session must not enter the tenant, as it would with the usual option.
         var tenant = new Option<string?>("--tenant") { Description = "Set it for this tenant.", HelpName = "NAME" };
@@ -49,6 +51,14 @@ internal static class RetentionCommand
             "massif retention set 90", "massif retention set 365 --channel events", "massif retention set 7 --tenant acme --dry-run");
     }
 
+    private static int ParseDays(ArgumentResult result)
+    {
+        var text = result.Tokens[0].Value;
+        if (int.TryParse(text.EndsWith('d') ? text[..^1] : text, CultureInfo.InvariantCulture, out var days)) return days;
+        result.AddError($"DAYS is \"{text}\"; expected a number of days, such as 90.");
+        return 0;
+    }
+
     private static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per row." };
@@ -71,6 +81,8 @@ internal static class RetentionCommand
                 rows.AddRange(await new RetentionTable(session, tenant.Name, start, range.Until).ReadAsync(cancel));
             if (parse.GetValue(json)) rows.ForEach(row => session.Show(ApiJson.Write(row)));
             else Print(parse, rows);
+            if (!parse.GetValue(json) && rows.Exists(row => row.Channel is not null))
+                session.Say("Events that arrived before their channel got its own retention expire with (others).");
         });
         return command.WithExamples("massif retention ls", "massif retention ls --tenant all --since 7d --json");
     }

@@ -46,6 +46,8 @@ internal static class EraseCommand
                 throw Failure.Invalid(ErasureSearch.Everything);
             if (WriteOffRequest.CheckReason(parse.GetValue(reason) ?? "") is { } invalid)
                 throw Failure.Invalid($"--reason: {invalid}.");
+            if (session.FindOperator() is { Role: not OperatorRole.Admin } user)
+                throw Failure.NotDone($"An erasure requires the role admin, which {user.Id} does not have.");
             var range = TimeRange.Of(parse);
             await AwaitEarlierAsync(session, cancel);
             var events = await new ErasureSearch(session, session.Say)

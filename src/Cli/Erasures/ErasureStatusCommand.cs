@@ -25,14 +25,29 @@ internal static class ErasureStatusCommand
             "List recent erasures with their stage on each core. verifying: searches may still find the events. hidden: they " +
             "do not. done: every core has deleted their bytes. refused: nothing was erased.")
         {
-            json, new TenantOption(),
+            json, new TenantOption(allowsAll: true),
         };
         command.Bind(async (parse, session, cancel) =>
         {
-            var state = await session.ReadErasuresAsync(cancel);
-            if (parse.GetValue(json)) foreach (var one in state.Erasures) session.Show(ToJson(state, one, session.Client.Faults));
-            else if (state.Erasures.Count > 0) Print(parse, session, state);
-            else session.Show("There are no erasures. To erase events: massif erase QUERY --reason TEXT");
+            var (isAll, isJson) = (TenantOption.IsAll(parse), parse.GetValue(json));
+            var count = 0;
+            foreach (var tenant in session.ChosenTenants(isAll).ToList())
+            {
+                session.Enter(tenant.Name);
+                var state = await session.ReadErasuresAsync(cancel);
+                count += state.Erasures.Count;
+                if (isJson)
+                {
+                    foreach (var one in state.Erasures) session.Show(ToJson(state, one, tenant.Name, session.Client.Faults));
+                }
+                else if (state.Erasures.Count > 0)
+                {
+                    if (isAll) session.Show($"Tenant {tenant.Name}:");
+                    Print(parse, session, state);
+                }
+            }
+
+            if (!isJson) session.Show(count > 0 ? OutOfReach : "There are no erasures. To erase events: massif erase QUERY --reason TEXT");
         });
         return command.WithExamples("massif erase status", "massif erase status --json | jq .stage");
     }
@@ -54,7 +69,6 @@ internal static class ErasureStatusCommand
         table.Print(parse);
         foreach (var line in state.Erasures.SelectMany(NotesOn).Concat(state.Cores.SelectMany(core => NotesOn(state, core))))
             session.Show(line);
-        session.Show(OutOfReach);
     }
 
     private static IEnumerable<string> NotesOn(ErasureRecord one)
@@ -79,9 +93,10 @@ internal static class ErasureStatusCommand
             yield return Invariant($"{core.Core} cannot delete locked objects with erased events before {until:u}.");
     }
 
-    private static string ToJson(ErasuresResponse state, ErasureRecord one, int faults)
+    private static string ToJson(ErasuresResponse state, ErasureRecord one, string tenant, int faults)
     {
         var json = JsonSerializer.SerializeToNode(one, ApiJson.Options)!;
+        json["tenant"] = tenant;
         json["stage"] = YamlMap.Word(state.StageOf(one, faults));
         json["cores"] = new JsonArray([.. state.Cores.Select(core =>
         {

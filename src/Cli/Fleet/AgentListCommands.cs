@@ -19,6 +19,7 @@ internal static class AgentListCommands
             var (fleet, only) = (await FleetOperations.OverviewAsync(session, cancel), parse.GetValue(group));
             var agents = fleet.Agents.FindAll(one => only is null || one.Group == only);
             var gaps = fleet.Gaps.FindAll(gap => only is null || agents.Exists(one => one.Edge == gap.Edge));
+            var hasSharedEdge = session.View is { Tenant.IsDefault: false } view && view.SourceEdges.Count > view.OwnEdges.Count;
             var table = new TextTable("NAME", "EDGE", "GROUP", "ENROLLED", "VERSION", "LAST CONTACT", "BACKLOG", "CONFIGURATION");
             agents.ForEach(one => table.Row(
                 one.Name, EdgeText(one.Edge, one.Tenant), one.Group ?? "-", one.EnrolledText(),
@@ -27,7 +28,8 @@ internal static class AgentListCommands
             if (parse.GetValue(json)) Output.PrintEach(parse, agents);
             else if (agents.Count > 0) table.Print(parse);
             else if (only is not null) session.Show($"The group {only} has no agents. To list the groups: massif fleet ls");
-            else if (gaps.Count == 0) session.Show("There are no agents. To enroll one: massif agent invite");
+            else if (gaps.Count == 0 && !hasSharedEdge) session.Show("There are no agents. To enroll one: massif agent invite");
+            if (hasSharedEdge) session.Say("The provider manages the agents of shared edges, and lists them with: massif agent ls");
             if (gaps.Count > 0) throw Failure.NotDone(gaps.Select(gap => $"Incomplete: {gap.Message}"));
         }).WithExamples("massif agent ls", "massif agent ls --group web --json");
     }

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Admin;
 using Massif.Backup;
 using Massif.Contracts;
+using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -53,6 +54,8 @@ internal static class HoldCommand
             new SavedHolds(session).Add(hold);
             if (parse.GetValue(json)) session.Show(JsonOf(hold, session.Tenant));
             else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
+            if (session.Tenant == DomainTenant.DefaultName && session.Domain.PresentTenants().Skip(1).Any())
+                session.Say("It covers only the tenant default. To hold the events of another tenant, add a hold with --tenant.");
         });
         return command.WithExamples(
             "massif hold add case-17 --since 90d --reason \"Subpoena of 3 January\"",

@@ -14,7 +14,7 @@ internal sealed class LedgerProveCommand
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500), WaitDefault = TimeSpan.FromSeconds(30);
 
-    private readonly Argument<string?> _id = new("id")
+    private readonly Argument<string?> _id = new IdArgument("id")
     {
         Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event.",
         Arity = ArgumentArity.ZeroOrOne,
@@ -92,7 +92,7 @@ internal sealed class LedgerProveCommand
             return (await ledger.EndorseAsync(ofEntry, null, cancel), 0);
         }
 
-        if (await session.ResolveAsync(parse.GetValue(_id)!, cancel) is not { } full) return null;
+        if (await session.ResolveAsync(AlarmChoice.WithoutTenant(parse.GetValue(_id)!), cancel) is not { } full) return null;
         var (proof, entry) = await ledger.ProveAsync(full, cancel);
         var (form, domain) = (parse.GetValue(_form), session.Session.Domain);
         // Without --policy, that of the recipient may require the holders.
@@ -157,4 +157,6 @@ internal sealed class LedgerProveCommand
             copy.Say(Invariant($"WARNING: this may not be the newest revision. Later alarm entries that the copy cannot read: {unread}."));
         return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), proof.ToString(), cancel);
     }
+
+    private sealed class IdArgument(string name) : Argument<string?>(name), TenantOption.IQualified;
 }

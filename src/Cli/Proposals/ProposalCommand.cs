@@ -39,7 +39,9 @@ internal static class ProposalCommand
             session.Confirm(parse.GetValue(yes));
             var signed = ApprovalSignatures.Add(session.Domain, proposal, id, key);
             ProposalFile.Write(file, signed);
-            session.Show(CarriedProposal.For(session.Domain, signed).Refusal(session.Domain) is { } missing
+            var missing = CarriedProposal.For(session.Domain, signed).Refusal(session.Domain)
+                ?? await session.FindMissingForLiftAsync(signed, cancel);
+            session.Show(missing is not null
                 ? $"Signed as {id}, but {missing}. Pass {file} to the next administrator."
                 : signed.PersonName is not null ? $"Signed as {id}. It has enough signatures. To apply it: massif proposal submit {file}"
                 : $"Signed as {id}. It has enough signatures. Return {file} to {signed.Operator}, who runs: massif proposal submit FILE");

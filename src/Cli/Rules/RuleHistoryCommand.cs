@@ -30,6 +30,7 @@ internal static class RuleHistoryCommand
             if (parse.GetValue(json)) Output.PrintEach(parse, shown);
             else if (versions.Count == 0) session.Show("The rules have not been changed yet.");
             else Print(parse, shown);
+            if (session.Tenant != Domain.DomainTenant.DefaultName) session.Say("Changes of the provider's shared rules are not listed.");
         });
         return command.WithExamples("massif rules history", "massif rules rollback --to 3");
     }

@@ -121,8 +121,9 @@ internal static class TailCommand
         if (tail.Next is { } next)
         {
             var filter = request.Where is null ? "" : $" --where {QueryArgument.Quote(parse.GetValue<string>("--where")!)}";
+            var tenant = client.Options.Tenant == Domain.DomainTenant.DefaultName ? "" : $" --tenant {client.Options.Tenant}";
             await error.WriteLineAsync(
-                $"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}{filter}");
+                $"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}{filter}{tenant}");
         }
     }
 }

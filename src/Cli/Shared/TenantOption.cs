@@ -24,7 +24,7 @@ internal sealed class TenantOption : Option<string?>
         Validators.Add(result =>
         {
             var name = result.Tokens is [.., var token] ? token.Value : "";
-            if (name == DomainTenant.All && !allowsAll) result.AddError("--tenant all is only for commands that list or search.");
+            if (name == DomainTenant.All && !allowsAll) result.AddError("This command takes one tenant, not all.");
             else if (!DomainNames.IsValid(name)) result.AddError($"--tenant is \"{name}\"; allowed: {DomainNames.Format}.");
         });
     }
@@ -61,8 +61,9 @@ internal sealed class TenantOption : Option<string?>
         from result in parse.CommandResult.Children.OfType<ArgumentResult>()
         where result.Argument is IQualified
         from token in result.Tokens
-        where token.Value.Contains('/', StringComparison.Ordinal)
-        select token.Value.Split('/')[0];
+        let parts = token.Value.Split('/')
+        where parts.Length == 2 // The ID of an event has four.
+        select parts[0];
 
     private static string? Requested(ParseResult parse) => CommandsOf(parse).SelectMany(command => command.Options.OfType<TenantOption>())
         .Select(parse.GetValue).FirstOrDefault(name => name is not null);

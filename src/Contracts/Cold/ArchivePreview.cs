@@ -21,6 +21,7 @@ public sealed record ArchivePreview
     public ArchiveLoss? Expired { get; init; }
 
     /// <summary>Gets the channels with a longer retention whose earlier events are in shared files, and expire with those.</summary>
+    /// <remarks>Those of a tenant are named as in <c>acme/events</c>.</remarks>
     public IReadOnlyList<string> SharedChannels { get; init; } = [];
 
     /// <summary>Gets the expired objects of this domain in a new store, or of a new key, that it would delete. Absent if none.</summary>

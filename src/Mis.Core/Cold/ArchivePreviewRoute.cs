@@ -93,6 +93,22 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         return SignedText.TryParse(description, out var signed) && signed.Kind == DecisionKind.Domain && signed.Verify(domain) is null;
     }
 
+    private static IEnumerable<string> FindShared(RetentionPreview losses, DomainArchive kept) =>
+        kept.Channels.Keys.Where(name => kept.DaysOf(name) > kept.Days && losses.IsInSharedFiles(name));
+
+    private IEnumerable<string> FindSharedOfTenants(
+        ArchiveSettings present, ArchiveSettings wanted, DomainDescription next, DateTimeOffset now)
+    {
+        foreach (var (tenant, changed) in config!.Domain.Tenants.Zip(next.Tenants).Where(pair => !pair.Second.IsRemoved))
+        {
+            var (before, after) = (present.For(tenant).Kept, wanted.For(changed).Kept);
+            if (before == after || after.Channels.Count == 0) continue;
+            var archive = find(tenant) ?? throw new IOException($"the archive of {tenant.Name} is not open");
+            var losses = RetentionPreview.OfChange(archive, before.DaysOf, after.DaysOf, now);
+            foreach (var channel in FindShared(losses, after)) yield return $"{tenant.Name}/{channel}";
+        }
+    }
+
     private IEnumerable<LostPiece> FindExpiredOfTenants(
         ArchiveSettings present, ArchiveSettings wanted, DomainDescription next, DateTimeOffset now)
     {
@@ -134,7 +150,7 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
             Keeps = after,
             HasOwnStore = config.Options.Core!.Archive!.Cold is not null,
             Expired = Sum(losses.FindExpired().Concat(FindExpiredOfTenants(present, wanted, next, now))),
-            SharedChannels = [.. after.Channels.Keys.Where(name => after.DaysOf(name) > after.Days && losses.IsInSharedFiles(name))],
+            SharedChannels = [.. FindShared(losses, after), .. FindSharedOfTenants(present, wanted, next, now)],
         };
 
         var isMoved = after.Cold?.Location() != before.Cold?.Location();

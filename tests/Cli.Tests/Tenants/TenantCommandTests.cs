@@ -78,7 +78,7 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         string[][] commands =
         [
             ["ledger", "prove", acme.Event, "--form", "statement"], ["ledger", "prove", acme.Event, "--form", "batch"],
-            ["ledger", "prove", acme.Alarm], ["incident", "report", acme.Alarm],
+            ["ledger", "prove", acme.Alarm], ["ledger", "prove", $"acme/{acme.Alarm}"], ["incident", "report", acme.Alarm],
         ];
         foreach (var command in commands)
         {
