@@ -38,6 +38,9 @@ internal sealed class RetentionTable(OperationContext context, string tenant, Da
         | stats count() as events, sum(length) as size by host, dataset | eventstats sum(size) as total | sort -size, host, dataset
         """;
 
+    /// <summary>Gets why a search failed, so that a row lacks its oldest event or its sources; null if none did.</summary>
+    public string? SearchError { get; private set; }
+
     private VotingClient Cores { get; } = context.Cores.In(tenant);
 
     public async Task<IReadOnlyList<RetentionRow>> ReadAsync(CancellationToken cancel)
@@ -72,7 +75,7 @@ internal sealed class RetentionTable(OperationContext context, string tenant, Da
     private async Task<DateTimeOffset?> FindOldestAsync(string? where, CancellationToken cancel)
     {
         var page = await SearchAsync(new() { Where = where, Limit = 1 }, cancel);
-        return page.GetProperty("events").EnumerateArray()
+        return page?.GetProperty("events").EnumerateArray()
             .Select(one => (DateTimeOffset?)one.GetProperty("event.created").GetDateTimeOffset()).FirstOrDefault();
     }
 
@@ -87,12 +90,13 @@ internal sealed class RetentionTable(OperationContext context, string tenant, Da
             Stages = SourceStages,
             Limit = MaxSources,
         };
-        return [.. (await SearchAsync(request, cancel)).GetProperty("rows").EnumerateArray().Select(VolumeOf)];
+        return await SearchAsync(request, cancel) is { } table ? [.. table.GetProperty("rows").EnumerateArray().Select(VolumeOf)] : [];
     }
 
-    private async Task<JsonElement> SearchAsync(SearchRequest request, CancellationToken cancel)
+    private async Task<JsonElement?> SearchAsync(SearchRequest request, CancellationToken cancel)
     {
         var answer = await Cores.SearchAsync(request, cancel);
-        return answer.Json ?? throw Failure.NotDone($"The events of the tenant {tenant} cannot be searched: {answer.Error}");
+        if (answer.Json is null) SearchError ??= $"{answer.Error}";
+        return answer.Json;
     }
 }

@@ -41,10 +41,12 @@ internal sealed class TenantRemoval(DomainSession session, string name)
 
         using var client = session.Connect();
         var remains = new List<string>();
+        var mayDestroyKeys = false;
         try
         {
             if (await RemovedTenants.FindAsync(client, session.Domain, [name], cancel) is [{ IsHeld: true }])
                 throw Failure.NotDone($"{name} is removed, but a legal hold keeps its data. See: massif hold ls. {Again}");
+            mayDestroyKeys = true;
             remains.AddRange(DestroyKeys());
             remains.AddRange(await EraseEntriesAsync(client, cancel));
         }
@@ -53,6 +55,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
             remains.Add($"the ledger: {failure.Message}");
         }
 
+        if (!mayDestroyKeys) remains.Add("its key, in this directory and in the key backups, until it is certain that no hold needs it");
         remains.AddRange(await AwaitCoresAsync(client, cancel));
         if (remains.Count > 0)
         {
@@ -67,6 +70,8 @@ internal sealed class TenantRemoval(DomainSession session, string name)
                 + "cold object gives its events. Delete any other copy of the key, such as in another administrator's directory.",
             .. DescribeLocked(),
             "This does not reach what its outputs have sent, issued proofs, or the disks of edges, agents and gateways.",
+            "Former instances of cores keep its key and data until you delete them: in the directory replaced, and under a warden in "
+                + "nodes/.ID/kept-EPOCH.",
             "Domain backups and holders of the ledger keep its alarms and settings until their next run, and backups of the archive its "
                 + "events. Their older copies keep these for good.",
             "The ledger keeps its name, the hashes of its events, kept evidence, and the records of holds and erasures.",

@@ -77,7 +77,7 @@ internal sealed class FileEraser(IFileHost host, KnownErasures known, BlockErase
 
     private string StateOf(ArchiveBlock block) =>
         AwaitsRepair(block) ? "are damaged, and wait for their repair"
-        : AwaitsPacking(block.File) ? "wait up to 20 minutes for the end of their segment, or for massif cold offload"
+        : AwaitsPacking(block.File) ? "wait up to 20 minutes for the end of their segment, or for massif archive offload"
         : "are not rewritten yet";
 
     private bool IsDue(ErasedSet erased, ImmutableList<ArchiveBlock> blocks)

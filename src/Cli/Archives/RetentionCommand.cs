@@ -77,12 +77,19 @@ internal static class RetentionCommand
             var range = TimeRange.Of(parse);
             var start = range.Since ?? (range.Until ?? DateTimeOffset.UtcNow).AddDays(-1);
             var rows = new List<RetentionRow>();
+            var failures = new List<string>();
             foreach (var tenant in session.ChosenTenants(TenantOption.IsAll(parse)))
-                rows.AddRange(await new RetentionTable(session, tenant.Name, start, range.Until).ReadAsync(cancel));
+            {
+                var table = new RetentionTable(session, tenant.Name, start, range.Until);
+                rows.AddRange(await table.ReadAsync(cancel));
+                if (table.SearchError is { } error) failures.Add($"The oldest events and sources of {tenant.Name} are incomplete: {error}");
+            }
+
             if (parse.GetValue(json)) rows.ForEach(row => session.Show(ApiJson.Write(row)));
             else Print(parse, rows);
             if (!parse.GetValue(json) && rows.Exists(row => row.Channel is not null))
                 session.Say("Events that arrived before their channel got its own retention expire with (others).");
+            if (failures.Count > 0) throw Failure.NotDone(failures);
         });
         return command.WithExamples("massif retention ls", "massif retention ls --tenant all --since 7d --json");
     }

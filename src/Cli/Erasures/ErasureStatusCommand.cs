@@ -14,6 +14,7 @@ internal static class ErasureStatusCommand
     /// <summary>What no erasure deletes.</summary>
     public const string OutOfReach = "An erasure cannot reach: outputs, issued proofs and exports, kept evidence, "
         + "locked objects in the cold store, its replicas and snapshots, old backups, the edges' spools, the sources, "
+        + "former instances of cores (replaced, and a warden's nodes/.ID/kept-EPOCH), "
         + "what users and rules have written, such as notes, blocks, tables and the audit records of searches, "
         + "and values other than user names that an alarm has from events that it does not list.";
 
