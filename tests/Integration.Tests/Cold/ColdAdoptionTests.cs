@@ -38,7 +38,11 @@ public sealed class ColdAdoptionTests
         await ExpectAllAsync();
         Assert.Equal(0, (await InProcess.RunAsync("verify", it.At("old.proof"), "--policy", it.At("old-policy"))).Code);
         await it.RunAsync("ledger", "prove", RestoreRig.IdOf(before[0]), "--out", it.At("before.proof"));
-        await rig.FailsAsync("have lost their seals", "ledger", "prove", RestoreRig.IdOf(newest[0]), "--out", it.At("newest.proof"));
+        string[] proveNewest = ["ledger", "prove", RestoreRig.IdOf(newest[0]), "--out", it.At("newest.proof")];
+        await Wait.UntilAsync(
+            async () => !(await it.TryAsync(proveNewest)).Error.Contains("still being checked", StringComparison.Ordinal),
+            () => "the restored cores do not finish checking their ledgers");
+        await rig.FailsAsync("have lost their seals", proveNewest);
         await it.RunAsync("ledger", "status");
 
         var fresh = await rig.SendAsync("fresh", 20);

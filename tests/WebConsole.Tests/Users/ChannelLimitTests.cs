@@ -59,9 +59,18 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         const string Hosts = "/complete?range=30d&wait&text=host.name:";
         using var bob = await _team.SignInAsync("bob", PersonRole.Viewer);
         _archive.Open.Commit(100);
-        Assert.Matches("host1.*host2", await bob.GetStringAsync(Hosts));
+        Assert.Matches("host1.*host2", await CompleteAsync());
         await LimitAsync(bob, "payments");
-        Assert.Matches("^(?!.*host1).*host2", await bob.GetStringAsync(Hosts));
+        Assert.Matches("^(?!.*host1).*host2", await CompleteAsync());
+
+        // The console suggests nothing if its search takes too long.
+        async Task<string> CompleteAsync()
+        {
+            var text = "";
+            await Wait.UntilAsync(
+                async () => (text = await bob.GetStringAsync(Hosts)).Contains("host2", StringComparison.Ordinal), () => text);
+            return text;
+        }
     }
 
     [Fact]
