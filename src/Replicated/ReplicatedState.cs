@@ -59,7 +59,7 @@ public sealed class ReplicatedState : ReplicatedParts
     {
         var authorizer = Authorizer = new(domain, () => People.List, () => Groups.Current) { Provider = provider?.Authorizer };
         // A module can use those above it. Their order here does not affect the checkpoint.
-        Add(ReplicatedHolds.Create(this));
+        Add(ReplicatedHolds.Create(this, () => Get<AgreedErasures>().FindUnfinished(domain.Tenant.Number)));
         AddShared(() => ReplicatedEpochs.Create(this));
         Add(ReplicatedUsers.Create(this));
         Add(ReplicatedUsers.CreateGroups(this));

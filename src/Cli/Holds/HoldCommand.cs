@@ -56,6 +56,7 @@ internal static class HoldCommand
             else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
             if (session.Tenant == DomainTenant.DefaultName && session.Domain.PresentTenants().Skip(1).Any())
                 session.Say("It covers only the tenant default. To hold the events of another tenant, add a hold with --tenant.");
+            if (DescribeErasures(hold, session.Tenant) is { } warning) session.Say(warning);
         });
         return command.WithExamples(
             "massif hold add case-17 --since 90d --reason \"Subpoena of 3 January\"",
@@ -74,12 +75,13 @@ internal static class HoldCommand
             var isAll = TenantOption.IsAll(parse);
             string[] heads = ["NAME", "CHANNEL", "SINCE", "UNTIL", "ADDED BY", "PROTECTED UNTIL", "REASON"];
             var table = new TextTable(isAll ? ["TENANT", .. heads] : heads);
-            var count = 0;
+            var (count, warnings) = (0, new List<string>());
             foreach (var tenant in session.ChosenTenants(isAll))
             {
                 foreach (var hold in await session.ReadHoldsAsync(tenant.Name, cancel))
                 {
                     count++;
+                    if (DescribeErasures(hold, tenant.Name) is { } warning) warnings.Add(warning);
                     if (parse.GetValue(json)) session.Show(JsonOf(hold, tenant.Name));
                     else table.Row(isAll ? [tenant.Name, .. CellsOf(hold)] : CellsOf(hold));
                 }
@@ -88,6 +90,7 @@ internal static class HoldCommand
             if (parse.GetValue(json)) return;
             if (count > 0) table.Print(parse);
             else session.Show("There are no holds. To add one: massif hold add NAME --since TIME");
+            warnings.ForEach(session.Say);
         });
         return command.WithExamples("massif hold ls", "massif hold ls --json | jq .name");
     }
@@ -121,6 +124,16 @@ internal static class HoldCommand
         var before = hold.ProtectedUntil is null ? "" : $" before {TextOf(hold.ProtectedUntil)}";
         var administrators = string.Join(", ", hold.Administrators.Select(one => one.Id));
         return $"Lifting it{before} takes at least two of these administrators, with their present keys: {administrators}.";
+    }
+
+    private static string? DescribeErasures(LegalHold hold, string tenant)
+    {
+        if (hold.EarlierErasures is not var (entries, events)) return null;
+        var option = tenant == DomainTenant.DefaultName ? "" : $" --tenant {tenant}";
+        return Invariant($"WARNING: {hold.Name} does not stop the erasures that were under way when it was added (ledger entries: ")
+            + Invariant($"{string.Join(", ", entries)}; events: {events:N0}). Those of their events that the cores do not refuse ")
+            + "are deleted, and so are the ledger bodies of the alarms that quote them, and these quotes in the backlogs of "
+            + $"outputs. See: massif erase status{option}";
     }
 
     private static Cell[] CellsOf(LegalHold hold) =>

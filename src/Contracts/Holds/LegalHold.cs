@@ -27,6 +27,9 @@ public sealed record LegalHold(
     /// <summary>Gets the removed tenant whose events it keeps. Absent unless the default tenant has taken it over.</summary>
     public string? RemovedTenant { get; init; }
 
+    /// <summary>Gets the erasures that were under way when it was added, and that continue. Absent if none were.</summary>
+    public UnfinishedErasures? EarlierErasures { get; init; }
+
     /// <summary>Returns whether it covers a part of a period, including both ends.</summary>
     /// <param name="channel">The channel of the events; null if it is unknown, or if they have several.</param>
     /// <param name="first">Their earliest time, in nanoseconds since 1970 UTC.</param>
@@ -37,6 +40,11 @@ public sealed record LegalHold(
 
     private static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick);
 }
+
+/// <summary>Erasures that are decided, but not done.</summary>
+/// <param name="Entries">The indexes of their decisions in the ledger.</param>
+/// <param name="Events">The number of their events that the cores have not refused.</param>
+public sealed record UnfinishedErasures(IReadOnlyList<long> Entries, long Events);
 
 /// <summary>An administrator who was appointed before a hold.</summary>
 /// <param name="Id">The operator's ID at that time.</param>

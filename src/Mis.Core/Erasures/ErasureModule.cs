@@ -5,6 +5,7 @@ using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Erasures;
 using Massif.Replicated.Erasures;
+using Massif.Replicated.Holds;
 
 namespace Massif.Mis.Core;
 
@@ -18,7 +19,8 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         var (own, self) = (ledger.Ledger!, core.Config.Self.Id);
         var archives = new ErasedArchives(core.Domain, search.Archives is null ? null : search.ArchiveOf);
         var poster = new Poster(own.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
-        var service = new ErasureService(self, own, archives, poster, reported => new(own, archives, BeginPurge, reported));
+        var service = new ErasureService(
+            self, own, archives, HoldsOf, poster, reported => new(own, archives, BeginPurge, reported));
         var (erasures, log, seen) = (host.State.Get<AgreedErasures>(), host.State.Ledger!, default(ErasureState));
         Follow();
         core.AfterTurn.Add(_ => Follow());
@@ -31,6 +33,8 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         host.Replica.Outputs.Entries.ReadUnlinked = () => erasures.Current.Unlinked;
         core.Services.Add(new("erasures", service.RunAsync) { ShowsInHealth = false });
         core.Services.Add(new("archive-erasures", archives.RewriteAsync) { ShowsInHealth = false });
+
+        IReadOnlyList<LegalHold> HoldsOf(ushort tenant) => host.State.Of(tenant)?.Get<AgreedHolds>().Current.Holds ?? [];
 
         void Follow()
         {

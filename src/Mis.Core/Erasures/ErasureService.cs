@@ -11,10 +11,12 @@ namespace Massif.Mis.Core.Erasures;
 /// <param name="self">The ID of the core.</param>
 /// <param name="ledger">Its ledger.</param>
 /// <param name="archives">Its archives.</param>
+/// <param name="holdsOf">Returns the legal holds of a tenant, which are not older than <see cref="State"/>.</param>
 /// <param name="poster">Submits its posts.</param>
 /// <param name="createCleanup">Creates what continues from a reported progress.</param>
 internal sealed class ErasureService(
-    string self, CoreLedger ledger, ErasedArchives archives, Poster poster, Func<CoreErasure, ErasureCleanup> createCleanup)
+    string self, CoreLedger ledger, ErasedArchives archives, Func<ushort, IReadOnlyList<LegalHold>> holdsOf, Poster poster,
+    Func<CoreErasure, ErasureCleanup> createCleanup)
 {
     private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200), IdleInterval = TimeSpan.FromSeconds(1);
 
@@ -24,7 +26,7 @@ internal sealed class ErasureService(
     // Looking for obsolete redactions visits them all.
     private static readonly TimeSpan PruneInterval = TimeSpan.FromMinutes(1);
 
-    private readonly ErasureVotes _votes = new(self, ledger, archives);
+    private readonly ErasureVotes _votes = new(self, ledger, archives, holdsOf);
     private volatile ErasureState? _state;
     private ErasureCleanup? _cleanup;
     private IReadOnlyList<long> _postedEntries = [];

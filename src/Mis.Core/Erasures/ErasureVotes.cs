@@ -9,7 +9,8 @@ namespace Massif.Mis.Core.Erasures;
 /// <summary>
 /// Reads the open batches of an erasure from the archive and the ledger, and collects this core's votes on them.
 /// </summary>
-internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchives archives)
+internal sealed class ErasureVotes(
+    string self, CoreLedger ledger, ErasedArchives archives, Func<ushort, IReadOnlyList<LegalHold>> holdsOf)
 {
     private const int MaxPostLength = 96 * 1024; // A claim can have 128 KiB, and the longest vote has about 10.
     private const int VoteOverhead = 384;
@@ -45,7 +46,22 @@ internal sealed class ErasureVotes(string self, CoreLedger ledger, ErasedArchive
         }
 
         _unpruned = null;
-        return votes;
+        return await RespectHoldsAsync(erasure, votes, cancel);
+    }
+
+    private async Task<List<BatchVote>> RespectHoldsAsync(StoredErasure erasure, List<BatchVote> votes, CancellationToken cancel)
+    {
+        if (holdsOf(erasure.Tenant) is not [_, ..] holds) return votes;
+        try
+        {
+            var quotes = new HeldQuotes(ledger.ReadChecked(), ledger.Domain.TenantAt(erasure.Tenant)!.Name, holds);
+            return await quotes.ApplyAsync(votes, erasure.Record.Entry, cancel);
+        }
+        catch (IOException failure)
+        {
+            Blocker ??= failure.Message;
+            return [];
+        }
     }
 
     private async Task<BatchVote> VoteAsync(StoredErasure erasure, ErasedEvents named, CancellationToken cancel)

@@ -85,6 +85,16 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         else Vote(post.Node.Id, read);
     }
 
+    /// <summary>Returns the erasures of a tenant that still have something to delete; null if there are none.</summary>
+    internal UnfinishedErasures? FindUnfinished(ushort tenant)
+    {
+        var state = InEpoch;
+        var records = state.Erasures.Where(one => one.Tenant == tenant).Select(one => one.Record)
+            .Where(record => record.Pending > 0 || record.Redacted > state.Done).ToList();
+        if (records.Count == 0) return null;
+        return new(records.ConvertAll(record => record.Entry), records.Sum(record => (long)record.Events - record.Refused));
+    }
+
     /// <summary>Returns why a tenant cannot begin an erasure yet; null if it can.</summary>
     internal Rejection? CheckRoom(ushort tenant, EventErasure request)
     {

@@ -22,6 +22,9 @@ public enum BatchFinding : byte
 
     /// <summary>The tenant's batch at that position has no such events in that channel.</summary>
     Misnamed,
+
+    /// <summary>The ledger has an alarm on hold that lists one of the events.</summary>
+    Held,
 }
 
 /// <summary>The vote of a core on one batch of an erasure.</summary>
@@ -75,6 +78,6 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
 
     /// <summary>Declares the types that both the posts and the state have.</summary>
     internal static StateFormat Declare(StateFormat format) => format
-        .With<BatchFinding>("sealed unsealed absent repeated misnamed")
+        .With<BatchFinding>("sealed unsealed absent repeated misnamed held")
         .With<CoreErasure>("core hidden deleted waiting locked_until");
 }

@@ -32,8 +32,11 @@ internal sealed class HeldAlarms(AlarmStore store, AgreedHolds holds)
         return null;
     }
 
-    // Holds go by arrival. Of replayed events, an alarm knows only that they arrived after their own times.
-    private static bool Covers(LegalHold hold, Alarm alarm) => alarm.Channels
+    /// <summary>Returns whether a hold covers an alarm, given its channels and the period of its events.</summary>
+    /// <remarks>Holds go by arrival. Of replayed events, an alarm knows only that they arrived after their own times.</remarks>
+    public static bool Covers(LegalHold hold, IEnumerable<string> channels, long first, long last, bool isReplayed) => channels
         .Select(channel => ErasedEvents.ChannelOnHold(ErasedEvents.NameOf(channel)))
-        .Any(channel => hold.Covers(channel, alarm.First, alarm.Replayed ? long.MaxValue : alarm.Last));
+        .Any(channel => hold.Covers(channel, first, isReplayed ? long.MaxValue : last));
+
+    private static bool Covers(LegalHold hold, Alarm alarm) => Covers(hold, alarm.Channels, alarm.First, alarm.Last, alarm.Replayed);
 }

@@ -21,6 +21,7 @@ internal sealed record AgreedRedaction(Redaction Redaction, long First, long Las
 internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds, HeldAlarms alarms)
 {
     private const string Misnamed = "the decision names events that their batch does not have in that channel";
+    private const string Held = "a legal hold covers an alarm in the ledger that quotes these events; see: massif hold ls";
 
     private readonly HashSet<string> _window = [.. erasure.Batches.Take(AgreedErasures.Window)];
     private readonly HashSet<string> _settled = [];
@@ -57,7 +58,7 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
     // Even with f + 1 votes, a line can erase only what an administrator has signed.
     private static bool IsAbout(ErasedEvents events, BatchFinding finding, Redaction? redaction)
     {
-        if (redaction is null) return finding is BatchFinding.Repeated or BatchFinding.Misnamed;
+        if (redaction is null) return finding is BatchFinding.Repeated or BatchFinding.Misnamed or BatchFinding.Held;
         var shown = redaction.Replaces is not null ? BatchFinding.Sealed
             : redaction.Batch is not null ? BatchFinding.Unsealed
             : BatchFinding.Absent;
@@ -86,7 +87,8 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         HasRepeated |= vote.Finding == BatchFinding.Repeated;
         if (vote.Finding == BatchFinding.Repeated) return;
         var agreed = redaction is null ? null : new AgreedRedaction(redaction, vote.First, vote.Last, vote.Traces);
-        if ((agreed is null ? Misnamed : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed)) is { } refusal)
+        var withoutRedaction = vote.Finding == BatchFinding.Held ? Held : Misnamed;
+        if ((agreed is null ? withoutRedaction : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed)) is { } refusal)
         {
             _record = _record with { Refused = _record.Refused + count, Refusal = _record.Refusal ?? refusal };
             return;

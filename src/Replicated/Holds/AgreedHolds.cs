@@ -11,7 +11,9 @@ public sealed class AgreedHolds(DomainDescription domain)
 {
     private static readonly StateFormat Format = new StateFormat()
         .With<HoldsResponse>("holds version")
-        .With<LegalHold>("name since until channel reason by time protected_until administrators is_imposed removed_tenant")
+        .With<LegalHold>(
+            "name since until channel reason by time protected_until administrators is_imposed removed_tenant earlier_erasures")
+        .With<UnfinishedErasures>("entries events")
         .With<HoldAdministrator>("id key");
 
     private readonly string _tenantOption = domain.Tenant.IsDefault ? "" : $" --tenant {domain.Tenant.Name}";

@@ -7,7 +7,7 @@ using static System.FormattableString;
 namespace Massif.Replicated.Holds;
 
 /// <summary>Adds and lifts legal holds. A hold cannot be edited, because a narrower one would lift a part of it.</summary>
-internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds)
+internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds, Func<UnfinishedErasures?> findUnfinished)
     : DecisionHandler<HoldDecision>(DecisionKind.Holds, holds.Name)
 {
     protected override HoldDecision? Parse(string text, ConfigErrors errors) => HoldDecision.Parse(text, errors);
@@ -77,6 +77,7 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds)
             Until = hold.Until?.ToUniversalTime(),
             Channel = hold.Channel,
             Reason = hold.Reason,
+            EarlierErasures = findUnfinished(),
             IsImposed = isImposed ? true : null,
             ProtectedUntil = period is null ? null : KeepPeriod.EndOf(period, now),
         };

@@ -13,7 +13,7 @@ using Massif.Replicated.Ledgers;
 namespace Massif.Mis.Core.Tests.Erasures;
 
 /// <summary>The replicated state of four cores, with the batches and the ledger from which a correct core votes.</summary>
-internal sealed class ErasureRig : ILedgerStore
+internal sealed class ErasureRig : ILedgerStore, ILedgerSource
 {
     private const long Nanoseconds = 1_000_000_000;
 
@@ -21,6 +21,7 @@ internal sealed class ErasureRig : ILedgerStore
     private readonly RuleDefinition _rule;
     private readonly Dictionary<ulong, PlacedBatch> _archive = [];
     private readonly List<SealedBatch> _sealed = [];
+    private readonly List<Body> _bodies = [];
 
     public ErasureRig(int level = FeatureLevels.Level4, RuleDefinition? rule = null)
     {
@@ -46,6 +47,8 @@ internal sealed class ErasureRig : ILedgerStore
 
     public bool NeedsBegin => false;
 
+    string ILedgerSource.Name => "rig";
+
     public void Begin(string origin, long sealedSize, TreeEdge edge)
     {
     }
@@ -54,10 +57,24 @@ internal sealed class ErasureRig : ILedgerStore
     {
         var read = Leaf.Parse(leaf);
         Leaves.Add(read);
+        if (!salted.IsEmpty) _bodies.Add(new(index, salted.ToArray()));
         if (read.Kind == LeafKind.Seal) _sealed.AddRange(Seal.BatchesOf(salted[Body.SaltLength..]));
         if (read.Kind == LeafKind.Redact)
             Redactions = Redactions.With(new RedactLeaf(index, read).Read(salted[Body.SaltLength..]));
     }
+
+    /// <summary>Returns the ledger, which must fit in one bundle.</summary>
+    public LedgerReader OpenLedger()
+    {
+        var edge = new TreeEdge();
+        foreach (var leaf in Leaves) edge.Add(leaf.ToBytes());
+        return new(new("massif/test/0", edge, (_, _, _) => Task.FromResult<byte[]?>(null)), new([this]));
+    }
+
+    Task<byte[]?> ILedgerSource.GetTileAsync(Tile tile, CancellationToken cancel) => Task.FromResult<byte[]?>(null);
+
+    Task<IReadOnlyList<Body>> ILedgerSource.GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
+        Task.FromResult<IReadOnlyList<Body>>(_bodies.FindAll(body => !ofSeals && body.Index >= first));
 
     /// <summary>Orders and seals a batch of failed logins, and returns a name for all of them.</summary>
     public ErasedEvents Logins(int count, string address = "192.0.2.1") =>
