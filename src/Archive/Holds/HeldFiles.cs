@@ -30,6 +30,17 @@ public sealed class HeldFiles
     /// <summary>Returns a cutoff, or the start of a hold on the files of a channel if that is earlier.</summary>
     public DateTimeOffset Limit(string? files, DateTimeOffset cutoff) => SinceOf(files) is { } since && since < cutoff ? since : cutoff;
 
+    /// <summary>Returns the periods between the end of a hold and a cutoff in which no hold covers the files of a channel.</summary>
+    public IEnumerable<ColdInterval> ListExpired(string files, DateTimeOffset cutoff)
+    {
+        var holds = Of(files, Current);
+        foreach (var end in holds.Select(hold => hold.Until).OfType<DateTimeOffset>().Distinct())
+        {
+            var next = holds.Where(hold => !(hold.Until <= end)).Select(hold => hold.Since).Append(cutoff).Min();
+            if (end < next) yield return new(files, end, next);
+        }
+    }
+
     /// <summary>Returns those of some holds that concern the files of a channel.</summary>
     internal List<HeldPeriod> Of(string? files, IReadOnlyList<HeldPeriod> holds) =>
         [.. holds.Where(hold => Concerns(hold, files))];

@@ -91,6 +91,33 @@ public sealed class ColdAdopterTests : IDisposable
         Assert.Contains(ColdVerdict.Expired, await AdoptAsync(core));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task What_has_expired_after_a_hold_is_no_loss_and_hides_no_held_event(bool keepsApart)
+    {
+        var core = CoreWithHold(keepsApart);
+
+        // The batch at 21 stands for events that waited in a spool, so that their object is held.
+        Assert.Equal([ColdVerdict.Adopted], (await AdoptAsync(core, skips: last => last is > 12 and < 30 and not (21 or 22))).Distinct());
+        Assert.Empty(core.Archive.Repair.FindGaps());
+        Assert.False(core.Archive.Range.Expired.Overlaps("", 21, 21));
+        Assert.Contains("line 1 of", core.Search(), StringComparison.Ordinal);
+
+        // As if the store had not deleted them yet.
+        Assert.Equal([ColdVerdict.Present, ColdVerdict.Expired], (await AdoptAsync(core)).Distinct());
+    }
+
+    [Theory]
+    [InlineData(11)]
+    [InlineData(37)]
+    public async Task A_lost_object_within_a_hold_or_the_retention_stays_a_gap(ulong lost)
+    {
+        var core = CoreWithHold(keepsApart: false);
+        await AdoptAsync(core, skips: last => last is > 12 and < 30 || last == lost || last == lost + 1);
+        Assert.InRange(Assert.Single(core.Archive.Repair.FindGaps()).Last, lost, lost + 1);
+    }
+
     public void Dispose()
     {
         _history.Dispose();
@@ -101,6 +128,17 @@ public sealed class ColdAdopterTests : IDisposable
         options with { HasSegments = true, Cold = Options, Channels = keepsApart ? [new("payments", 30, null)] : [] };
 
     private TestCore Core(bool keepsApart, Func<ulong, bool> lacks) => _history.Core(lacks, options => Configure(options, keepsApart));
+
+    /// <summary>Returns an empty core that holds the positions up to 12, and whose retention begins at 36.</summary>
+    private TestCore CoreWithHold(bool keepsApart)
+    {
+        Offload(isSigned: true, keepsApart);
+        var core = Core(keepsApart, lacks: position => position < TestHistory.Last);
+        core.Reopen(options => options with { Days = 1, Channels = [.. options.Channels.Select(one => one with { Days = 1 })] });
+        var start = _history.Clock.GetUtcNow().AddHours(-(double)TestHistory.Last);
+        core.Archive.Held.Source = new OneHold(new(null, start, start.AddHours(12.5)));
+        return core;
+    }
 
     private TestCore Offload(bool isSigned, bool keepsApart, bool forges = false)
     {
@@ -117,14 +155,16 @@ public sealed class ColdAdopterTests : IDisposable
     }
 
     /// <summary>Offers the newest objects as the command does.</summary>
-    private async Task<List<ColdVerdict>> AdoptAsync(TestCore core, int count = int.MaxValue, ulong sealedUpTo = TestHistory.Last)
+    private async Task<List<ColdVerdict>> AdoptAsync(
+        TestCore core, int count = int.MaxValue, ulong sealedUpTo = TestHistory.Last, Func<ulong, bool>? skips = null)
     {
         var adopter = new ColdAdopter(core.Archive, Fill, _history.Clock)
         {
             AwaitsSeal = (position, _) => Task.FromResult(position > sealedUpTo),
+            ReadLedger = () => new(_history.Tree, new([_history])),
         };
         var inventory = new ColdInventory(Options);
-        var found = await inventory.ScanAsync(default).Take(count).ToListAsync();
+        var found = await inventory.ScanAsync(default).Where(one => skips?.Invoke(one.Entry!.Last) != true).Take(count).ToListAsync();
         var verdicts = (await adopter.AdoptAsync(found, Timeline, default)).ToList();
         for (var i = 0; i < found.Count; i++)
         {
@@ -140,5 +180,12 @@ public sealed class ColdAdopterTests : IDisposable
             core.Heal(source);
             return Task.CompletedTask;
         }
+    }
+
+    private sealed record OneHold(HeldPeriod Hold) : IArchiveHolds
+    {
+        public IReadOnlyList<HeldPeriod> Current => [Hold];
+
+        public bool Confirm() => true;
     }
 }

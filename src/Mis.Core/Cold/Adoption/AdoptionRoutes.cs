@@ -103,7 +103,11 @@ internal sealed class AdoptionRoutes(
         if (archive.Cold is null) throw NoColdTier;
         var healing = (tenant.IsDefault ? ledger!.Healing : ledger!.Archives?.Find(tenant.Number)?.Healing)
             ?? throw new IOException("its archive is not open");
-        return new(archive, healing.Uploads.AddAsync, TimeProvider.System) { AwaitsSeal = AwaitsSealAsync };
+        return new(archive, healing.Uploads.AddAsync, TimeProvider.System)
+        {
+            AwaitsSeal = AwaitsSealAsync,
+            ReadLedger = ledger.ReadChecked,
+        };
     }
 
     private async Task<bool> AwaitsSealAsync(ulong position, CancellationToken cancel)

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Contracts;
+using Massif.Ledger;
 using Massif.Mis.Core.Healing;
 
 namespace Massif.Mis.Core.Cold;
@@ -17,6 +18,9 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
 
     /// <summary>Gets the function that returns whether the ledger is still going to seal a position.</summary>
     public Func<ulong, CancellationToken, Task<bool>> AwaitsSeal { get; init; } = static (_, _) => Task.FromResult(false);
+
+    /// <summary>Gets the function that returns the ledger, which dates the gaps after a legal hold; null to leave them.</summary>
+    public Func<LedgerReader>? ReadLedger { get; init; }
 
     private ColdTier Tier => archive.Cold!;
 
@@ -37,7 +41,7 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
             if ((await Tier.AdoptAsync([.. entries], time.GetUtcNow(), cancel)).Missing is { } lost) missing.Add(lost.Hash);
         }
 
-        await FillEventlessAsync(cancel);
+        await FillEventlessAsync(judged.Min(judgment => judgment?.Entry.Last), cancel);
         for (var i = 0; i < verdicts.Count; i++)
         {
             if (verdicts[i] is not null) continue;
@@ -86,14 +90,21 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
     }
 
     // An object ends with its last batch. The positions up to the next one would hide it, although the seals show that nothing is there.
-    private async Task FillEventlessAsync(CancellationToken cancel)
+    private async Task FillEventlessAsync(ulong? oldestOffered, CancellationToken cancel)
     {
         if (archive.Repair.FindGaps().Count == 0) return;
-        var source = new CopySource("the ledger", static (wanted, _) => new(new ArchiveCopy(wanted.First, [])))
+        var positions = oldestOffered is { } after && ReadLedger is not null
+            ? await ExpiredPositions.FindAsync(archive, ReadLedger, after, time.GetUtcNow(), cancel)
+            : new();
+        var all = new ArchiveSpan(ChannelSelection.All, 1, archive.Range.Last);
+        await fill(all, positions.Eventless, cancel);
+
+        // Gaps are filled from their end, so the two kinds take turns.
+        for (var turn = 0; turn < positions.Count; turn++)
         {
-            NeedsSeal = static () => true,
-        };
-        await fill(new(ChannelSelection.All, 1, archive.Range.Last), source, cancel);
+            await fill(all, positions.Expired, cancel);
+            await fill(all, positions.Eventless, cancel);
+        }
     }
 
     private ColdVerdict? Refuse(ColdJudgment? judgment)
@@ -102,7 +113,9 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
         if (judgment is null || judgment.Standing == ColdStanding.Unvouched) return ColdVerdict.Unvouched;
         if (judgment.Standing == ColdStanding.Abandoned) return ColdVerdict.Abandoned;
         if (archive.View.HasCold(judgment.Entry)) return ColdVerdict.Present;
-        return HasExpired(judgment.Entry.Channel, judgment.Entry.Ordered) ? ColdVerdict.Expired : null;
+        var (entry, holes) = (judgment.Entry, archive.Range.Expired);
+        if (holes.Overlaps(entry.Channel, entry.First, entry.Last)) return ColdVerdict.Expired;
+        return HasExpired(entry.Channel, entry.Ordered) ? ColdVerdict.Expired : null;
     }
 
     private bool HasExpired(string channel, long ordered)
