@@ -8,7 +8,7 @@ namespace Massif.Admin;
 /// <summary>Lists lost history, and writes it off.</summary>
 internal static class LossOperations
 {
-    private const int VisibleAttempts = 25;
+    private const int VisibleAttempts = 25, MaxNamedTenants = 10;
 
     private static readonly TimeSpan VisiblePause = TimeSpan.FromMilliseconds(200);
 
@@ -23,11 +23,29 @@ internal static class LossOperations
     }
 
     /// <summary>Returns the losses that are not written off.</summary>
-    public static async Task<DomainLosses> ReadLossesAsync(this OperationContext context, CancellationToken cancel)
+    /// <remarks>Without a tenant, those are the losses of the context's tenant, which for the default one include all others.</remarks>
+    public static async Task<DomainLosses> ReadLossesAsync(
+        this OperationContext context, CancellationToken cancel, string? tenant = null)
     {
-        var losses = await context.Cores.GetLossesAsync(cancel);
+        var losses = await GetLossesAsync(context, tenant, cancel);
         return losses is { IsKnown: false, Open: [] } ? throw context.Unknown("what their archives lack") : losses;
     }
+
+    /// <summary>Returns the first tenants that have lost events which are not written off.</summary>
+    public static async Task<List<string>> ListTenantsWithLossesAsync(this OperationContext context, CancellationToken cancel)
+    {
+        var names = new List<string>();
+        if (!HasLostEvents(await context.Cores.GetLossesAsync(cancel))) return names;
+        foreach (var tenant in context.Domain!.PresentTenants().TakeWhile(_ => names.Count < MaxNamedTenants))
+            if (HasLostEvents(await GetLossesAsync(context, tenant.Name, cancel))) names.Add(tenant.Name);
+        return names;
+
+        static bool HasLostEvents(DomainLosses losses) => losses.Open.Any(loss => loss.Channel != HistoryLoss.Seals);
+    }
+
+    /// <summary>Returns losses that concern only one tenant, or with null all. The seals are shared, so they concern all.</summary>
+    public static List<HistoryLoss> Confine(IEnumerable<HistoryLoss> losses, string? tenant) =>
+        [.. losses.Select(loss => loss.Channel == HistoryLoss.Seals ? loss : loss with { Tenant = tenant })];
 
     /// <summary>Fails during an outage of the cold store, in which the cores would not notice a loss.</summary>
     public static async Task RequireColdAccessAsync(this OperationContext context, CancellationToken cancel)
@@ -40,11 +58,11 @@ internal static class LossOperations
 
     /// <summary>Returns the losses that remain after a write-off, which some cores apply after f + 1 have confirmed it.</summary>
     public static async Task<DomainLosses> AwaitWrittenOffAsync(
-        this OperationContext context, IReadOnlyList<HistoryLoss> writtenOff, CancellationToken cancel)
+        this OperationContext context, IReadOnlyList<HistoryLoss> writtenOff, CancellationToken cancel, string? tenant = null)
     {
         for (var attempt = 1; ; attempt++)
         {
-            var losses = await context.Cores.GetLossesAsync(cancel);
+            var losses = await GetLossesAsync(context, tenant, cancel);
             var isApplied = losses is not { IsKnown: false, Open: [] } && !losses.Open.Any(IsWrittenOff);
             if (isApplied || attempt == VisibleAttempts) return losses;
             await Task.Delay(VisiblePause, context.Time, cancel);
@@ -82,4 +100,9 @@ internal static class LossOperations
             await context.DecideAsync(DecisionKind.WriteOff, text, cancel);
         }
     }
+
+    private static Task<DomainLosses> GetLossesAsync(OperationContext context, string? tenant, CancellationToken cancel) =>
+        tenant is null
+            ? context.Cores.GetLossesAsync(cancel)
+            : context.Cores.In(tenant).GetLossesAsync(new(LossesRequest.Own), cancel);
 }

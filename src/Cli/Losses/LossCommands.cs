@@ -38,6 +38,7 @@ internal static class LossCommands
             else if (open.Count + writeOffs.Count == 0) session.Show("No history is lost.");
             else Print(parse, open, writeOffs);
             if (losses.HasMore) session.Say(HasMore);
+            if (open.Count > 0 && session.Tenant == DomainTenant.DefaultName) await NameTenantsAsync(session, cancel);
             return open.Count == 0 ? ExitCodes.Ok : ExitCodes.Failed;
         });
         return command.WithExamples("massif archive losses", "massif archive losses --compare --json");
@@ -67,19 +68,24 @@ internal static class LossCommands
             "Accept that the history which \"massif archive losses\" lists as open is lost, so that status, check and backups succeed " +
             "again. The cores first compare their cold objects with the store. Searches then skip what cannot be read, and name its " +
             "period. Nothing is deleted, and events that come back are found again. It requires the role admin. " +
-            "A run covers about 256 ranges, and exits with 1 if more remain.")
+            "A run covers about 256 ranges, and exits with 1 if more remain. With --tenant all, it writes off each range in every " +
+            "tenant, also in those that have not lost it.")
         {
-            reason, merge, yes,
+            reason, merge, yes, new TenantOption(allowsAll: true),
         };
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.WriteOffs, LossApi.Requires);
+            if (session.Domain.CopyFor is not null) throw Failure.NotDone("A write-off needs a key of the provider.");
+            var tenant = TenantOption.IsAll(parse) || session.Domain.Tenants.Count == 0 ? null : session.Tenant;
+            session.Enter(DomainTenant.DefaultName); // The decision is the provider's, and each of its losses names the tenant.
             await session.CompareColdStoreAsync(cancel);
-            var losses = await session.ReadLossesAsync(cancel);
-            var open = parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open;
+            var losses = await session.ReadLossesAsync(cancel, tenant);
+            var open = LossOperations.Confine(parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open, tenant);
             if (open.Count == 0)
             {
-                session.Show("No loss is open, so nothing was written off.");
+                session.Show($"No loss is open{(tenant is null ? "" : $" in the tenant {tenant}")}, so nothing was written off.");
+                await NameTenantsAsync(session, cancel);
                 return;
             }
 
@@ -88,14 +94,22 @@ internal static class LossCommands
             await WarnOfLimitAsync(session, open.Count, cancel);
             session.Confirm(parse.GetValue(yes));
             await session.WriteOffAsync(open, parse.GetValue(reason)!, cancel);
-            var remaining = await session.AwaitWrittenOffAsync(open, cancel);
+            var remaining = await session.AwaitWrittenOffAsync(open, cancel, tenant);
             session.Show(string.Create(CultureInfo.InvariantCulture, $"Losses written off: {open.Count}."));
             if (remaining.Describe() is { } more) throw Failure.NotDone($"The write-off is recorded, but more {more}. Repeat the command.");
             if (!remaining.IsKnown) throw Failure.NotDone("The write-off is recorded, but too few cores have listed what remains.");
+            await NameTenantsAsync(session, cancel);
         });
         return command.WithExamples(
             "massif archive write-off --reason \"A lifecycle rule deleted them\" --dry-run",
             "massif archive write-off --reason \"A lifecycle rule deleted them\"");
+    }
+
+    private static async Task NameTenantsAsync(DomainSession session, CancellationToken cancel)
+    {
+        if (session.Domain.Tenants.Count == 0 || session.IsRestricted) return;
+        if (await session.ListTenantsWithLossesAsync(cancel) is [_, ..] names)
+            session.Say($"Tenants with open losses include: {string.Join(", ", names)}. To list or write off those, add --tenant NAME.");
     }
 
     private static async Task WarnOfLimitAsync(DomainSession session, int added, CancellationToken cancel)

@@ -30,14 +30,18 @@ public static class LossClient
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
 
     /// <summary>Returns the losses that the cores confirm.</summary>
-    public static async Task<DomainLosses> GetLossesAsync(this VotingClient client, CancellationToken cancel)
+    public static Task<DomainLosses> GetLossesAsync(this VotingClient client, CancellationToken cancel) =>
+        client.GetLossesAsync(new(), cancel);
+
+    /// <summary>Returns those of them that a request selects.</summary>
+    public static async Task<DomainLosses> GetLossesAsync(this VotingClient client, LossesRequest request, CancellationToken cancel)
     {
         for (var attempt = 1; ; attempt++)
         {
             var timeout = new QuorumTimeout(client.Options with { OnSlow = null });
             var replies = await Task.WhenAll(client.Connections.Select(async core =>
             {
-                var answer = await core.GetAsync(LossApi.Losses.Path, timeout, cancel);
+                var answer = await core.GetAsync(LossApi.Losses.PathFor(request), timeout, cancel);
                 using var document = answer.Document;
                 if (answer.Absent || answer.ErrorStatus is not null) timeout.Answered(core.Address.Id);
                 var isStarting = answer.ErrorStatus == HttpStatusCode.ServiceUnavailable;

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Massif.Domain;
 
 namespace Massif.Contracts;
@@ -32,11 +33,11 @@ public static class LossApi
         DecisionKind.WriteOff, (text, errors) => WriteOffRequest.Parse(text, errors)?.Describe().Select(change => Render(change)!), Render);
 
     /// <summary>Gets <c>GET /v1/archive/losses</c>.</summary>
-    public static ApiEndpoint<Empty, LossesResponse> Losses { get; } =
+    public static ApiEndpoint<LossesRequest, LossesResponse> Losses { get; } =
         new("listLosses", "/v1/archive/losses", "List the history that this core lacks")
         {
             Description = "Leaves out what has been written off. Returns 404 if the core keeps no archive.",
-            Errors = [404],
+            Errors = [400, 404],
             AllowsRestrictedReaders = true,
             Tenancy = Tenancy.PerTenant,
         };
@@ -64,6 +65,14 @@ public static class LossApi
         var positions = change["last"] == "0" ? "" : $" (positions {change["first"]} to {change["last"]})";
         return $"{what} from {change["since"]} to {change["until"]}{positions} written off: {change["reason"]}";
     }
+}
+
+/// <summary>Selects losses.</summary>
+/// <param name="Tenants">With <c>own</c>, the provider gets those of the tenant default alone, in place of those of all tenants.</param>
+public sealed record LossesRequest([AllowedValues(LossesRequest.Own)] string? Tenants = null)
+{
+    /// <summary>The value for one tenant.</summary>
+    public const string Own = "own";
 }
 
 /// <summary>What one core lacks, and nobody has written off.</summary>

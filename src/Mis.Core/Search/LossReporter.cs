@@ -32,7 +32,7 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
     public Func<ulong, (DateTimeOffset Before, DateTimeOffset After)?> FindTimes { get; set; } = static _ => null;
 
     /// <summary>Handles <see cref="LossApi.Losses"/>. The reporter is null on a core without an archive.</summary>
-    public static async Task RespondAsync(LossReporter? reporter, ApiRouter api, ApiCall<Empty> call)
+    public static async Task RespondAsync(LossReporter? reporter, ApiRouter api, ApiCall<LossesRequest> call)
     {
         if (reporter is null)
         {
@@ -43,7 +43,8 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
         try
         {
             // The provider answers for the history of all tenants.
-            var archives = reporter.ListArchives(call.Scope is { Tenant.IsDefault: true, IsRestricted: false } ? null : call.Scope.Tenant);
+            var isOfAll = call is { Scope: { Tenant.IsDefault: true, IsRestricted: false }, Request.Tenants: null };
+            var archives = reporter.ListArchives(isOfAll ? null : call.Scope.Tenant);
             var events = ListEvents(archives);
             var seals = await reporter.Seals(call.Cancel);
             var response = events with
