@@ -20,7 +20,8 @@ public sealed record ArchiveUsage(long Bytes, long LimitBytes, int Days, DateTim
     /// <summary>Gets the size of the files that only legal holds keep from expiry or eviction.</summary>
     public long HeldBytes { get; init; }
 
-    /// <summary>Gets whether held events leave no room for new ones. See <see cref="ArchiveOptions.HoldsTakeRoom"/>.</summary>
+    /// <summary>Gets whether held events leave no room for new ones.</summary>
+    /// <remarks>The room ends at the limit with <see cref="ArchiveOptions.HoldsTakeRoom"/>, and otherwise before the disk is full.</remarks>
     public bool IsFull { get; init; }
 
     /// <summary>Gets whether files wait for their deletion until the core has confirmed that it knows all holds.</summary>

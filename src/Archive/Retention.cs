@@ -9,6 +9,7 @@ internal sealed class Retention(ArchiveOptions options)
     private const long NanosecondsPerDay = 86_400_000_000_000;
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
     private const int RoomShares = 10; // Other events keep a tenth of the limit. If holds need it too, intake waits.
+    private const int DiskShares = 20; // Other tenants keep a twentieth of the disk above the reserve at which the journal stops.
 
     private readonly Dictionary<string, ulong> _deleted = [];
     private readonly ExpiryClockFile _clock =
@@ -100,7 +101,9 @@ internal sealed class Retention(ArchiveOptions options)
         _usage = _usage with
         {
             HeldBytes = isOld[true].Concat(evicted).Where(held.Contains).Sum(file => file.Length),
-            IsFull = evicts && options.HoldsTakeRoom && BytesOf(held) > limitBytes - (limitBytes / RoomShares),
+            IsFull = evicts && (options.HoldsTakeRoom
+                ? BytesOf(held) > limitBytes - (limitBytes / RoomShares)
+                : FillsDisk(held, packed.Concat(fresh).Except(isOld[true].Concat(evicted).Except(held)), limitBytes)),
         };
 
         // A file of new blocks has all channels, so its deletion would take all earlier files with it.
@@ -142,6 +145,10 @@ internal sealed class Retention(ArchiveOptions options)
     }
 
     private long BytesOf(HashSet<ArchiveFile> held) => held.Count == 0 ? 0 : held.Sum(file => file.Length) + Held.SealBytes;
+
+    private bool FillsDisk(HashSet<ArchiveFile> held, IEnumerable<ArchiveFile> staying, long limitBytes) =>
+        held.Count > 0 && staying.Sum(file => file.Length) > limitBytes
+        && options.Space() is var space && space.Room < space.TotalBytes / DiskShares;
 
     private List<ArchiveFile> OverLimits(
         List<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long limitBytes, HashSet<ArchiveFile> held)

@@ -35,6 +35,12 @@ public sealed class TenantEdgeTests
     public void The_edges_of_a_full_tenant_wait_and_lose_nothing_while_another_goes_on() =>
         Run((world, prng) => new FullEdges(world, prng), ruled: null);
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_full_default_tenant_stops_an_edge_of_the_provider_unless_that_serves_others(bool isShared) =>
+        Run((world, _) => new FullProvider(world, isShared), ruled: null, isSecondShared: isShared);
+
     [Fact]
     public void An_edge_gets_the_commands_and_configurations_of_its_owner_only()
     {
@@ -43,12 +49,14 @@ public sealed class TenantEdgeTests
         Assert.Equal(["192.0.2.1 and 192.0.2.1", "192.0.2.2 and 192.0.2.2"], received);
     }
 
-    private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled, string? smallest = null)
+    private static void Run(
+        Func<DomainWorld, Prng, Driver> driver, string? ruled, string? smallest = null, bool isSecondShared = false)
     {
         var scenario = new Scenario("TenantEdges", "", (RunSettings settings, Prng prng) =>
             Workloads.DrawLines(settings with { Byzantine = 0 }, prng).WithMinutes().WithDriver("edges", driver) with
             {
-                Arrange = (kit, domain) => Rearrange(TenantCast.Arrange(kit, domain, isThirdShared: false), ruled, smallest),
+                Arrange = (kit, domain) =>
+                    Rearrange(TenantCast.Arrange(kit, domain, isThirdShared: false), ruled, smallest, isSecondShared),
                 CreateSpareEdge = (world, index) => new FloodingEdge(world, index),
                 Faults = FaultKinds.None,
                 More = NodeFaults.None,
@@ -65,9 +73,13 @@ public sealed class TenantEdgeTests
     }
 
     /// <summary>Gives one tenant a rate, one the least memory, and the second edge to the provider.</summary>
-    private static DomainDescription Rearrange(DomainDescription domain, string? ruled, string? smallest) => new(
+    private static DomainDescription Rearrange(DomainDescription domain, string? ruled, string? smallest, bool isShared) => new(
         domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo,
-        [.. domain.Nodes.Select(node => node == domain.Edges[1] ? node with { Tenant = DomainTenant.DefaultName } : node)],
+        [
+            .. domain.Nodes.Select(node => node == domain.Edges[1]
+                ? node with { Tenant = DomainTenant.DefaultName, Serves = isShared ? [TenantCast.Rival] : [] }
+                : node),
+        ],
         domain.Channels, domain.Protocol, domain.FeatureLevel)
     {
         Operators = domain.Operators,
@@ -227,6 +239,24 @@ public sealed class TenantEdgeTests
         {
             foreach (var host in world.Cores.Select(core => core.Host!))
                 Assert.True(host.SetFullTenants([.. names.Select(name => world.Domain.FindTenant(name)!.Number)]));
+        }
+    }
+
+    private sealed class FullProvider(DomainWorld world, bool isShared) : Driver
+    {
+        public override void Begin() => world.ScheduleTurn(500 * VirtualTime.Millisecond, this);
+
+        public override void Next()
+        {
+            foreach (var core in world.Cores) core.Host!.SetFullTenants(world.HasHealed ? [] : [0]);
+            if (!world.HasHealed) world.ScheduleTurn(30 * VirtualTime.Millisecond, this);
+        }
+
+        // The simulated edge ignores the notices, so a shared one shows whether its stream continues.
+        public override void BeforeHealing()
+        {
+            var (ofTenant, ofProvider) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
+            Demand.That(isShared == (ofProvider >= 2 * ofTenant / 3), "FullTenant", $"{ofProvider} and {ofTenant} events have arrived");
         }
     }
 

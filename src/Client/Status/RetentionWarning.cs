@@ -59,8 +59,8 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
             yield return (
                 "legal holds leave no room in the archives of these tenants, so their edges spool and their senders wait: "
                     + string.Join(", ", full),
-                "lift a hold (massif hold ls --tenant NAME), or have the provider raise limit_gib in node.yaml, or the "
-                    + "quota with: massif tenant set NAME --archive-gib N");
+                "lift a hold (massif hold ls --tenant NAME), or have the provider enlarge the disks, raise limit_gib in "
+                    + "node.yaml, or the quota with: massif tenant set NAME --archive-gib N");
         }
 
         // With a cold tier, the size limit drops the local copies of held events.

@@ -36,7 +36,7 @@ internal sealed class FullTenants : IProtocol, IBatchQuota
 
     private DomainDescription Domain => _kernel.Parts.Domain;
 
-    /// <summary>Replaces the full tenants, and tells the edges. The default tenant must not be among them.</summary>
+    /// <summary>Replaces the full tenants, and tells the edges.</summary>
     public void Set(IReadOnlyCollection<ushort> tenants, Instant now)
     {
         var changed = new HashSet<ushort>(tenants);
@@ -68,7 +68,8 @@ internal sealed class FullTenants : IProtocol, IBatchQuota
     }
 
     private ushort? OwnerIfFull(ushort edge) =>
-        _batchesOf.Count > 0 && Domain.OwnerOf(edge) is var owner && _batchesOf.ContainsKey(owner) ? owner : null;
+        _batchesOf.Count > 0 && Domain.Nodes[edge].Serves.Count == 0
+        && Domain.OwnerOf(edge) is var owner && _batchesOf.ContainsKey(owner) ? owner : null;
 
     private void Notify(Instant now)
     {

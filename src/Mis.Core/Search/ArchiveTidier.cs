@@ -55,7 +55,7 @@ internal sealed partial class ArchiveTidier(
         archive.Held.SealBytes = HeldSealBytes(own.Tenant.Number);
         archive.Tidy(time.GetUtcNow(), limit);
         var after = archive.Usage;
-        own.IsFull = after.IsFull;
+        own.IsFull = after.IsFull && archives.Count > 1; // Without other tenants, only the journal stops the intake.
         if (after.EvictedBytes == before.EvictedBytes) return;
         var setting = limit == QuotaOf(own) ? "the tenant's archive_gib" : "limit_gib";
         var log = TenantLogger.For(logger, own.Tenant);

@@ -64,7 +64,7 @@ internal sealed class TenantGates
     }
 
     private Task Of(string? tenant) =>
-        _paused.TryGetValue(DomainTenant.All, out var gate) || (tenant is not null && _paused.TryGetValue(tenant, out gate))
+        _paused.TryGetValue(DomainTenant.All, out var gate) || _paused.TryGetValue(tenant ?? DomainTenant.DefaultName, out gate)
             ? gate.Task
             : Task.CompletedTask;
 }

@@ -8,7 +8,7 @@ using Massif.Reb.Source;
 
 namespace Massif.Mis.Edge.Modules;
 
-/// <summary>Pauses the served tenants for which f + 1 cores report that legal holds leave no room (R19).</summary>
+/// <summary>Pauses the tenants of a shared edge for which f + 1 cores report that legal holds leave no room (R19).</summary>
 internal sealed class SpaceModule(SourceParts parts) : EdgeModule
 {
     private readonly Dictionary<ReplicaId, (IReadOnlySet<ushort> Tenants, Instant Until)> _notices = [];
@@ -20,7 +20,8 @@ internal sealed class SpaceModule(SourceParts parts) : EdgeModule
     {
         if (!_hasNews) return;
         _hasNews = false;
-        foreach (var tenant in tenants.Served)
+        var isOfProvider = tenants.Owner.Name == DomainTenant.DefaultName; // Only then is the owner's number that of its tenant.
+        foreach (var tenant in isOfProvider ? tenants.Served.Prepend(tenants.Owner) : tenants.Served)
         {
             var ends = _notices.Values.Where(notice => notice.Until > now && notice.Tenants.Contains(tenant.Number))
                 .OrderByDescending(notice => notice.Until.Nanoseconds).Select(notice => (Instant?)notice.Until);

@@ -95,9 +95,9 @@ internal sealed class TenantPauses(Counters counters)
     /// <summary>Returns a tenant that must be told of its excess; null if there is none.</summary>
     public TenantPath? TakeReport() => _toReport.TryDequeue(out var tenant) ? tenant : null;
 
-    // An owner with a quota is the only tenant of its edge.
+    // Any owner but the provider is the only tenant of its edge.
     private void Announce(TenantPath tenant, bool isPaused) =>
-        _changes[tenant.IsOwner ? DomainTenant.All : tenant.Name] = isPaused;
+        _changes[tenant is { IsOwner: true, Name: not DomainTenant.DefaultName } ? DomainTenant.All : tenant.Name] = isPaused;
 
     private void Pause(TenantPath tenant, Instant until, Instant now)
     {

@@ -116,6 +116,28 @@ public sealed class HoleTests
     }
 
     [Fact]
+    public void Held_files_beyond_the_limit_of_the_default_tenant_are_full_before_the_disk_is()
+    {
+        var free = 11L << 30;
+        using var archive = Create();
+        archive.ReopenWith(options => options with { Space = () => new(free, 100L << 30) });
+        archive.Open.Held.Source = _holds;
+        Live(archive, 20);
+        Assert.False(IsFullAt(limitBytes: 1));
+
+        free = 9L << 30;
+        Assert.Equal((false, true), (IsFullAt(long.MaxValue), IsFullAt(limitBytes: 1)));
+        _holds.Current = [];
+        Assert.False(IsFullAt(limitBytes: 1));
+
+        bool IsFullAt(long limitBytes)
+        {
+            archive.Open.Tidy(DayOf(20), limitBytes);
+            return archive.Open.Usage.IsFull;
+        }
+    }
+
+    [Fact]
     public async Task Cold_objects_after_the_end_of_a_hold_are_deleted_once_no_core_needs_them()
     {
         using var store = new MemoryStore();

@@ -1,4 +1,5 @@
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocols.Broadcast;
 
 namespace Massif.Mis.Edge.Tests.Tenants;
@@ -35,6 +36,24 @@ public sealed class FullTenantTests
         Assert.True(edge.Host.IsPaused("t1"));
         edge.Pass(FullTenantsNotice.LifetimeMilliseconds + 1);
         Assert.False(edge.Host.IsPaused("t1"));
+    }
+
+    [Fact]
+    public void A_full_default_tenant_pauses_only_the_inputs_of_the_provider()
+    {
+        using var edge = new SharedEdge();
+        var gates = new TenantGates
+        {
+            Inputs = [new RelpOptions("own", SharedEdge.Peer), new RelpOptions("other", SharedEdge.Peer) { Tenant = "t1" }],
+        };
+        edge.ReportFull("core1", 0);
+        edge.ReportFull("core2", 0);
+        Changes(edge).ForEach(gates.Apply);
+        Assert.Equal((false, true), (gates.OfInput(0).IsCompleted, gates.OfInput(1).IsCompleted));
+
+        edge.ReportFull("core2");
+        Changes(edge).ForEach(gates.Apply);
+        Assert.True(gates.OfInput(0).IsCompleted);
     }
 
     private static List<TenantPause> Changes(SharedEdge edge)
