@@ -306,3 +306,38 @@
       find: 'Math.Min(ReserveOf(one), Math.Max(one.Bytes, _taken[one.Tenant]))'
       replace: 'ReserveOf(one)'
   test: TenantArchiveTests.New_tenants_take_room_from_a_full_core_only_as_they_store_events
+
+- name: 'An erasure reaches a dropped alarm on hold'
+  patches:
+    - file: src/Mis.Core/Erasures/HeldQuotes.cs
+      find: 'held.UnionWith(batches);'
+      replace: 'held.IntersectWith(batches);'
+  test: HeldErasureTests.The_cores_refuse_events_that_a_dropped_alarm_on_hold_quotes
+
+- name: 'A hold omits an erasure that is only hidden'
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: ' || record.Redacted > state.Done'
+      replace: ''
+  test: HeldErasureTests.A_hold_names_the_erasures_that_are_under_way_and_no_finished_one
+
+- name: 'What expired after a hold is a loss'
+  patches:
+    - file: src/Mis.Core/Cold/Adoption/ColdAdopter.cs
+      find: 'await fill(all, positions.Expired, cancel);'
+      replace: ''
+  test: ColdAdopterTests.What_has_expired_after_a_hold_is_no_loss_and_hides_no_held_event
+
+- name: 'A hold of the provider fills the disk (R19)'
+  patches:
+    - file: src/Archive/Retention.cs
+      find: 'space.Room < space.TotalBytes / DiskShares'
+      replace: 'space.Room < space.TotalBytes / -DiskShares'
+  test: HoleTests.Held_files_beyond_the_limit_of_the_default_tenant_are_full_before_the_disk_is
+
+- name: 'A full provider stops a shared stream (R19)'
+  patches:
+    - file: src/Mis.Core/Host/FullTenants.cs
+      find: ' && Domain.Nodes[edge].Serves.Count == 0'
+      replace: ''
+  test: TenantEdgeTests.A_full_default_tenant_stops_an_edge_of_the_provider_unless_that_serves_others

@@ -10,7 +10,7 @@ internal sealed class ColdCore : IDisposable
 
     private ulong _position;
 
-    public ColdCore(MemoryStore store, bool keepsApart = true)
+    public ColdCore(IColdStore store, bool keepsApart = true)
     {
         Archive = new(3, 1_200, keepsApart ? [new KeptChannel("payments", 90, null)] : []);
         Archive.Time.Wall = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);

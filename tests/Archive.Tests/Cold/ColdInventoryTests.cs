@@ -124,7 +124,7 @@ public sealed class ColdInventoryTests : IDisposable
     [Fact]
     public void The_last_name_of_one_object_does_not_reveal_that_of_the_next()
     {
-        using var faulty = new ColdCore(new());
+        using var faulty = new ColdCore(new MemoryStore());
         Offload(faulty, signs: false);
         var entries = faulty.Objects;
         foreach (var entry in entries)
