@@ -19,11 +19,11 @@ internal static class Habits
     [
         "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "domain history", "user", "token", "intel", "table",
         "asset", "scan", "exposure", "process", "dashboard", "report", "rules", "ledger status", "ledger prove",
-        "ledger policy",
+        "ledger policy", "evidence ls", "evidence show", "evidence export", "evidence backup", "evidence release", "evidence limits",
     ];
 
-    // One edits the files of a node, and kept records are the provider's.
-    private static readonly string[] NotPerTenant = ["massif sources add", "massif incident keep"];
+    // It edits the files of a node.
+    private static readonly string[] NotPerTenant = ["massif sources add"];
 
     /// <summary>Adds the missing options to a command and to those below it.</summary>
     public static void AddTo(Command command)

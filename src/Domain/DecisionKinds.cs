@@ -71,8 +71,8 @@ public static class DecisionKinds
             Operations = [new(["end"], Operator, "an analyst can only propose to start a context")],
         },
         new(Kind.Diversity, Feature.Diversity, Administrator, Console: false, Approvals: ["domain"]),
-        new(Kind.Evidence, Feature.Evidence, Analyst, Console: true, Approvals: []) { FrequentRank = 8 },
-        new(Kind.Retention, Feature.Evidence, Administrator, Console: false, Approvals: ["domain"]),
+        new(Kind.Evidence, Feature.Evidence, Analyst, Console: true, Approvals: []) { FrequentRank = 8, IsPerTenant = true },
+        new(Kind.Retention, Feature.Evidence, Administrator, Console: false, Approvals: ["domain"]) { IsPerTenant = true },
         new(Kind.Signing, Feature.Signing, Administrator, Console: false, Approvals: ["domain"]),
         new(Kind.Incidents, Feature.Incidents, Analyst, Console: true, Approvals: ["alarms"])
         {

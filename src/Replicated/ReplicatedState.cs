@@ -80,8 +80,8 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedCommands.Create(this, authorizer, provider?.Commands));
         Add(ReplicatedFleet.Create(this));
         AddShared(() => ReplicatedCustody.Create(this));
-        AddShared(() => ReplicatedEvidence.Create(this));
-        AddShared(() => ReplicatedEvidence.CreateUnlisted(this));
+        Add(provider is null ? ReplicatedEvidence.Create(this) : ReplicatedEvidence.CreateOfTenant(this));
+        Add(ReplicatedEvidence.CreateUnlisted(this));
         Add(ReplicatedAssets.Create(this, assets => Policy.CheckAssets(assets)));
         Add(ReplicatedAlarms.CreateIncidents(this, change => feed.Add(change, domain.Tenant)));
         Add(ReplicatedPolicies.Create(this, authorizer));

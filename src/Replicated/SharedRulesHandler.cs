@@ -31,7 +31,7 @@ internal sealed class SharedRulesHandler(DomainDescription domain, SharedRules s
 
     protected override Rejection? Validate(Request request, DecisionContext context) =>
         context.CheckBase(request.Replaces, RulesDecision.HashOf(shared.Decided.Text), shared.Decided.Version)
-        ?? Rejection.Invalid(TenantRules.FindUnsupported(request.Rules) ?? FindNamedEdge(request.Rules) ?? FindConflict(request.Rules));
+        ?? Rejection.Invalid(FindNamedEdge(request.Rules) ?? FindConflict(request.Rules));
 
     // The first decision follows the core's own file, which need not be equal on all cores once the default tenant has decided rules.
     protected override IReadOnlyList<Change> Describe(Request request) =>

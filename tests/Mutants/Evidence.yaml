@@ -83,3 +83,31 @@
       find: '!cores.Contains(holder)'
       replace: 'true'
   test: AgreedEvidenceTests.New_keys_and_a_new_f_void_what_cores_held
+
+- name: 'E13: a tenant uses the records of another'
+  patches:
+    - file: src/Replicated/Evidence/EvidenceTable.cs
+      find: ' && record.Info.ListedIn() == tenant.Name'
+      replace: ''
+  test: TenantEvidenceTests.A_rule_keeps_all_events_of_its_alarm_in_a_record_that_only_its_tenant_can_use
+
+- name: 'E13: a tenant extends the record of another'
+  patches:
+    - file: src/Replicated/Evidence/EvidenceHandler.cs
+      find: ' && one.Info.Tenant == StoredRecord.TenantOf(tenant)'
+      replace: ''
+  test: TenantEvidenceTests.Alarms_with_the_same_ID_in_two_tenants_get_a_record_each
+
+- name: 'E13: tenants share the quota of a rule'
+  patches:
+    - file: src/Replicated/Evidence/EvidenceUsage.cs
+      find: '((tenant, owner), isRule'
+      replace: '((null, owner), isRule'
+  test: TenantEvidenceTests.A_flood_uses_up_only_the_quota_of_its_tenant_which_cannot_raise_it
+
+- name: 'E13: an inherited record escapes its hold'
+  patches:
+    - file: src/Replicated/Evidence/RetentionHandler.cs
+      find: 'record.IsInherited is true'
+      replace: 'record.IsInherited is false'
+  test: TenantEvidenceTests.A_hold_stops_the_release_in_its_tenant_also_after_the_provider_has_inherited_the_record

@@ -17,9 +17,10 @@ internal sealed class EvidenceCheck : IDomainCheck
         if (!domain.Description.Has(Feature.Evidence)) return [Finding.Ok("nothing is kept")];
         if (await domain.Client.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is not { } status)
             return [Finding.NotDone("too few cores agree on the state of the store")];
-        var summary = status.Used.Records == 0
+        var (records, bytes) = status.UsedInAll();
+        var summary = records == 0
             ? "nothing is kept"
-            : Invariant($"records: {status.Used.Records:N0} ({status.Used.Bytes / 1048576.0:N1} MiB), no pieces missing");
+            : Invariant($"records: {records:N0} ({bytes / 1048576.0:N1} MiB), no pieces missing");
         return [.. Look(status, domain.Description, TimeProvider.System.GetUtcNow()).DefaultIfEmpty(Finding.Ok(summary))];
     }
 

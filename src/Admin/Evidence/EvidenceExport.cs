@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Vault;
+using static System.FormattableString;
 
 namespace Massif.Admin;
 
@@ -90,11 +91,14 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
             OnFalseData = (core, what) => say($"WARNING: {core} returned false data, which was ignored: {what}."),
         };
         var checkpoint = await CoveringAsync(ledger, entries.Max(entry => entry.Index), cancel);
-        var reader = await ledger.OpenAsync(checkpoint, cancel);
+        var reader = ledger.IsOfTenant ? null : await ledger.OpenAsync(checkpoint, cancel);
         _files.RemoveAll(file => file.Name is PolicyFile or ManifestProof); // From an attempt in an earlier epoch.
         Add(PolicyFile, DomainPolicy.TextOf(context.Domain!, checkpoint.Head.Origin));
-        foreach (var (file, index) in entries)
-            Add(file, $"{await ledger.EndorseAsync(await LedgerBrowser.ProveAsync(checkpoint, reader, index, cancel), null, cancel)}");
+        foreach (var (file, index) in entries) Add(file, $"{await ProveEntryAsync(index)}");
+
+        async Task<Proof> ProveEntryAsync(long index) => reader is null
+            ? (await ledger.ProveAsync(Invariant($"{index}"), checkpoint, cancel)).Proof
+            : await ledger.EndorseAsync(await LedgerBrowser.ProveAsync(checkpoint, reader, index, cancel), null, cancel);
     }
 
     /// <summary>Avoids waiting for the block that the read itself has opened.</summary>

@@ -17,9 +17,7 @@ internal sealed class EvidenceOperations(DomainSession session)
 
     /// <summary>Returns why the user cannot use the store; null if they can.</summary>
     public static string? WhyUnavailable(OperationContext context) =>
-        !context.Has(Feature.Evidence) ? EvidenceApi.NeedsUpgrade
-        : context.WhyRestricted("evidence")
-            ?? (context.Domain?.Tenant.IsDefault == false ? "Kept records belong to the provider, so a tenant has none." : null);
+        !context.Has(Feature.Evidence) ? EvidenceApi.NeedsUpgrade : context.WhyRestricted("evidence");
 
     /// <summary>Makes a decision without proposing it, and waits until it is applied.</summary>
     public static async Task DecideAsync(OperationContext context, string kind, string text, CancellationToken cancel)
@@ -38,9 +36,13 @@ internal sealed class EvidenceOperations(DomainSession session)
     public SigningDealing Deal(SigningResponse current, CancellationToken cancel) => Deal(session.Domain, current, session.Say, cancel);
 
     /// <summary>Deals a key if one is due and this operator may do so alone. Returns the usable key; null after a warning.</summary>
-    public Task<SigningResponse?> EnsureKeyAsync(CancellationToken cancel) => EnsureKeyAsync(
-        session, session.FindOperator() is { Role: OperatorRole.Admin } admin && !session.NeedsApproval(DecisionKind.Signing, admin.Id),
-        session.Say, session.Say, cancel);
+    public async Task<SigningResponse?> EnsureKeyAsync(CancellationToken cancel)
+    {
+        var mayDeal = session.FindOperator() is { Role: OperatorRole.Admin, Tenant: null } admin
+            && !session.NeedsApproval(DecisionKind.Signing, admin.Id);
+        using var ofProvider = mayDeal && session.Tenant != DomainTenant.DefaultName ? session.In(DomainTenant.DefaultName) : null;
+        return await EnsureKeyAsync(ofProvider ?? session, mayDeal, session.Say, session.Say, cancel);
+    }
 
     /// <summary>The same for any context.</summary>
     public static async Task<SigningResponse?> EnsureKeyAsync(
@@ -48,7 +50,8 @@ internal sealed class EvidenceOperations(DomainSession session)
     {
         var (store, domain) = (new EvidenceClient(context.Cores), context.Domain!);
         var (key, error) = (await store.GetKeyAsync(cancel), (string?)null);
-        if (key.Dealing?.IsCurrent(domain) != true && mayDeal)
+        var isOfProvider = context.Tenant == DomainTenant.DefaultName;
+        if (key.Dealing?.IsCurrent(domain) != true && mayDeal && isOfProvider)
         {
             try
             {
@@ -67,7 +70,7 @@ internal sealed class EvidenceOperations(DomainSession session)
         if (error is not null) warn(error);
         var isUsable = key.Dealing?.IsUsable(domain) == true;
         warn($"WARNING: {(isUsable ? "the cores have changed since the signing key was dealt" : "no key can sign exports")}. "
-            + "An administrator must run: massif evidence deal");
+            + $"An administrator{(isOfProvider ? "" : " of the provider")} must run: massif evidence deal");
         if (domain.Approvals.For(DecisionKind.Signing) is { Admins: > 1 } rule)
             warn($"That writes a proposal for {rule}: massif proposal sign FILE, then massif proposal submit FILE");
         return isUsable ? key : null;

@@ -68,6 +68,8 @@ internal sealed class IncidentKeeper(OperationContext context, string? localRule
     // Until the first rule change, the cores report only the digest of their rules.
     private async Task<RuleSet?> ReadRulesAsync(CancellationToken cancel)
     {
+        if (TenantRuleFiles.ApplyTo(_cores))
+            return await TenantRuleFiles.ReadAsync(_cores, cancel) is { } files ? RuleFile.Parse("rules", files.File, new()) : null;
         if (await _cores.GetRuleFileAsync(cancel) is { Length: > 0 } decided) return RuleFile.Parse("rules", decided, new());
         var status = await _cores.GetStatusAsync(cancel);
         return ShippedRules.Initial.Prepend(localRules).OfType<string>()

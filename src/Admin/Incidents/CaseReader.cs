@@ -58,9 +58,7 @@ internal sealed class CaseReader(VotingClient cores)
         try
         {
             if (IsAgreed(incident)) file = await ReadFileAsync(incident.Id, cancel);
-            // Kept records are the provider's.
-            if (hasEvidence && cores.Options.Tenant == DomainTenant.DefaultName)
-                records = await new EvidenceClient(cores).ListAsync(null, cancel);
+            if (hasEvidence) records = await new EvidenceClient(cores).ListAsync(null, cancel);
         }
         catch (Exception error) when (error is OperationException or EvidenceException)
         {

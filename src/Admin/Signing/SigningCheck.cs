@@ -15,7 +15,8 @@ internal sealed class SigningCheck : IDomainCheck
     {
         var (cores, description) = (domain.Client, domain.Description);
         if (!description.Has(Feature.Signing) || cores.Options.IsRestricted) return [];
-        if (await cores.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is not { Used.Records: > 0 } status) return [];
+        if (await cores.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is not { } status) return [];
+        if (status.UsedInAll().Records is not (> 0 and var records)) return [];
         return
         [
             await cores.QueryAsync(SigningApi.Get, Empty.Value, cancel) switch
@@ -24,7 +25,7 @@ internal sealed class SigningCheck : IDomainCheck
                 { Dealing: { } key } when key.IsCurrent(description) => Finding.Ok("the signing key is dealt to all custodians"),
                 { Dealing: { } key } when key.IsUsable(description) =>
                     Finding.Warning("the cores have changed since the signing key was dealt", "massif evidence deal"),
-                _ => Finding.Warning(Invariant($"no key can sign exports (records: {status.Used.Records:N0})"), "massif evidence deal"),
+                _ => Finding.Warning(Invariant($"no key can sign exports (records: {records:N0})"), "massif evidence deal"),
             },
         ];
     }

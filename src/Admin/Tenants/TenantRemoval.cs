@@ -66,6 +66,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         return new(
         [
             $"Done. The cores have destroyed the events, alarms, settings and key of {name}.",
+            .. await DescribeRecordsAsync(client, cancel),
             "Its key is also gone from this directory and from the key backups that it has written, so no domain backup and no "
                 + "cold object gives its events. Delete any other copy of the key, such as in another administrator's directory.",
             .. DescribeLocked(),
@@ -74,7 +75,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
                 + "nodes/.ID/kept-EPOCH.",
             "Domain backups and holders of the ledger keep its alarms and settings until their next run, and backups of the archive its "
                 + "events. Their older copies keep these for good.",
-            "The ledger keeps its name, the hashes of its events, kept evidence, and the records of holds and erasures.",
+            "The ledger keeps its name, the hashes of its events and kept evidence, and the records of holds and erasures.",
         ]);
     }
 
@@ -99,6 +100,8 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         var count = (await own.SearchAsync(new() { Kind = SearchKind.Count }, cancel)).Read()?.Count;
         var events = count is null ? "all events" : Invariant($"the {count:N0} stored events");
         session.Say($"This destroys {events} of {name}, with its alarms, rules and users. Its name can never be used again.");
+        if (await own.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is { Used.Records: > 0 and var records })
+            session.Say(Invariant($"Its records of kept evidence ({records:N0}) stay until they are released, and become the provider's."));
     }
 
     /// <summary>Destroys the key in the domain directory and in the key backups that it knows. Returns what remains.</summary>
@@ -129,6 +132,24 @@ internal sealed class TenantRemoval(DomainSession session, string name)
             {
                 remains.Add($"its key in {place}: {failure.Message}");
             }
+        }
+    }
+
+    private async Task<string[]> DescribeRecordsAsync(VotingClient client, CancellationToken cancel)
+    {
+        try
+        {
+            var count = (await new EvidenceClient(client).ListAsync(null, cancel)).Count(record => record.Tenant == name);
+            if (count == 0) return [];
+            return
+            [
+                Invariant($"Its records of kept evidence ({count:N0}) are the exception to all of this: the cores and the domain backups ")
+                    + "keep their alarms and events until you release them. See: massif evidence ls",
+            ];
+        }
+        catch (EvidenceException unknown)
+        {
+            throw Failure.NotDone([$"{name} is removed, but it may have left kept evidence. {unknown.Message}", Again]);
         }
     }
 

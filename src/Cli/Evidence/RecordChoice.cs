@@ -81,6 +81,7 @@ internal static class RecordChoice
     {
         if (records.Count == 0) return null;
         var ledger = new LedgerClient(evidence.Cores, evidence.Session.Domain);
+        if (ledger.IsOfTenant) return await FindByProofsAsync(ledger, records, id, cancel);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
         foreach (var record in records)
         {
@@ -100,5 +101,26 @@ internal static class RecordChoice
         }
 
         return null;
+    }
+
+    /// <summary>The same in a tenant, which cannot read the ledger, but gets the proofs of its decisions.</summary>
+    private static async Task<EvidenceRecord?> FindByProofsAsync(
+        LedgerClient ledger, List<EvidenceRecord> records, string id, CancellationToken cancel)
+    {
+        var (checkpoint, found) = (await ledger.GetCheckpointAsync(cancel), default(EvidenceRecord));
+        foreach (var record in records.TakeWhile(_ => found is null))
+        {
+            var request = new LedgerDecisionsRequest(DecisionKind.Evidence, Since: (int)record.Requested.ToUnixTimeSeconds());
+            await ledger.FindDecisionAsync(request, IsRequest, checkpoint, cancel);
+
+            bool IsRequest(SignedText decision)
+            {
+                if (EvidenceDecision.Parse(decision.Text, new())?.Keep is not { } keep || keep.Subject() != record.Subject) return false;
+                if (Complete(id, keep.Alarms) is not null) found = record;
+                return true;
+            }
+        }
+
+        return found;
     }
 }

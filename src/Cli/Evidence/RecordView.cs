@@ -16,6 +16,7 @@ internal static class RecordView
         record.Label,
         record.State,
         record.Owner,
+        record.Tenant,
         record.Requested,
         record.Until,
         record.Bytes,
@@ -68,5 +69,7 @@ internal static class RecordView
     private static string Size(long bytes) =>
         bytes is >= 1 << 10 and < 1 << 20 ? Invariant($"{bytes / 1024.0:0.0} KiB") : MemberDrain.Size(bytes);
 
-    private static string OwnerOf(EvidenceRecord record) => record.Owner.Split('/') is ["operator", var id] ? id : record.Owner;
+    private static string OwnerOf(EvidenceRecord record) =>
+        (record.Owner.Split('/') is ["operator", var id] ? id : record.Owner)
+        + (record.IsInherited is true ? $" of the removed tenant {record.Tenant}" : "");
 }

@@ -156,7 +156,8 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             {
                 var proof = (Proof.Parse(Encoding.UTF8.GetString(response.Bytes!)) with { Checkpoint = checkpoint }).WithChecksum();
                 var entry = ProofVerifier.Verify(proof, policy);
-                if (NameOf(proof, entry) == id && entry.Tenant == client.Options.Tenant) proofs.Add((proof, entry));
+                var isReadable = entry.Tenant == client.Options.Tenant || IsSigningKey(proof);
+                if (NameOf(proof, entry) == id && isReadable) proofs.Add((proof, entry));
                 else OnFalseData?.Invoke(core, "the proof of something else");
             }
             catch (FormatException invalid)
@@ -275,6 +276,10 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 
         return found;
     }
+
+    // The exports of all tenants have the same key.
+    private static bool IsSigningKey(Proof proof) =>
+        Leaf.Parse(Encoding.ASCII.GetBytes(proof.Data.Leaf)) is { Kind: LeafKind.Decision, Fields: [DecisionKind.Signing] };
 
     // The ID by which the cores find an entry.
     private static string NameOf(Proof proof, ProvenEntry entry) => entry.Id ?? Invariant($"{proof.Index}");

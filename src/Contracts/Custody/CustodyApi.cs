@@ -19,6 +19,7 @@ public static class CustodyApi
             VersionOf = response => (response.Round << 8) + response.Answers.Count,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.Shared, // The ID follows from the reader's one-time key, so nobody else can name it.
         };
 }
 

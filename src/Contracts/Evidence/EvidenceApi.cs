@@ -17,13 +17,19 @@ public static class EvidenceApi
 
     /// <summary>Gets <c>GET /v1/evidence</c>.</summary>
     public static ApiEndpoint<EvidenceQuery, EvidencePage> List { get; } =
-        new("listEvidence", "/v1/evidence", "List the records in resilient storage") { Errors = [400], VersionOf = page => page.Version };
+        new("listEvidence", "/v1/evidence", "List the records in resilient storage")
+        {
+            Errors = [400],
+            VersionOf = page => page.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 
     /// <summary>Gets <c>GET /v1/evidence/status</c>.</summary>
     public static ApiEndpoint<Empty, EvidenceStatus> Status { get; } =
         new("getEvidenceStatus", "/v1/evidence/status", "Get the usage and health of resilient storage")
         {
             VersionOf = status => status.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/evidence/risk</c>.</summary>
@@ -36,6 +42,7 @@ public static class EvidenceApi
         {
             Errors = [404],
             VersionOf = record => record.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/evidence/records/{id}/piece</c>.</summary>
@@ -46,6 +53,7 @@ public static class EvidenceApi
                 + "response has several piece files, one after the other.",
             MediaType = "application/octet-stream",
             Errors = [404],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 
@@ -64,10 +72,10 @@ public sealed record RecordRequest([MaxLength(32)] string Id);
 /// <param name="Next">The value of <c>before</c> for the next page; absent on the last.</param>
 public sealed record EvidencePage(long Version, IReadOnlyList<EvidenceRecord> Records, long? Next = null);
 
-/// <summary>The usage and health of the store.</summary>
+/// <summary>The usage of a tenant, and the health of its records. For the provider, the health is that of all records.</summary>
 /// <param name="Version">Rises with every change of the store.</param>
 /// <param name="Limits">The quotas.</param>
-/// <param name="Used">What all records use.</param>
+/// <param name="Used">What its records use.</param>
 /// <param name="Building">How many records the cores are building.</param>
 /// <param name="Unsafe">How many sealed records have a piece on fewer than n - f cores.</param>
 /// <param name="Lacking">The cores that lack pieces.</param>
@@ -75,7 +83,14 @@ public sealed record EvidencePage(long Version, IReadOnlyList<EvidenceRecord> Re
 /// <param name="Lost">How many of the unsafe records have fewer than f + 1 pieces left.</param>
 public sealed record EvidenceStatus(
     long Version, EvidenceLimits Limits, EvidenceAmount Used, int Building, int Unsafe, IReadOnlyList<LackingPieces> Lacking,
-    IReadOnlyList<RejectedKeeps> Rejected, int Lost = 0);
+    IReadOnlyList<RejectedKeeps> Rejected, int Lost = 0)
+{
+    /// <summary>Gets what the records of all other tenants use. Only the provider gets it, and only if there are any.</summary>
+    public EvidenceAmount? OfTenants { get; init; }
+
+    /// <summary>Returns the sum of <see cref="Used"/> and <see cref="OfTenants"/>.</summary>
+    public EvidenceAmount UsedInAll() => new(Used.Records + (OfTenants?.Records ?? 0), Used.Bytes + (OfTenants?.Bytes ?? 0));
+}
 
 /// <summary>Selects cores.</summary>
 /// <param name="Without">Their IDs, separated by commas.</param>
@@ -100,6 +115,9 @@ public sealed record RejectedKeeps(string Owner, string Reason, long Count, Date
 {
     /// <summary>The reason if a revision was kept, but not all of the events that it counts.</summary>
     public const string UnlistedEvents = "unlisted_events";
+
+    /// <summary>Gets the tenant of the owner. Absent for the default one.</summary>
+    public string? Tenant { get; init; }
 
     /// <summary>Returns a reason in words.</summary>
     public static string Explain(string reason) => reason switch

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -48,6 +49,15 @@ public sealed record EvidenceRecord(
 {
     /// <summary>Gets how many events a rule has added that its alarm does not list. Absent if none.</summary>
     public int? UnlistedEvents { get; init; }
+
+    /// <summary>Gets the tenant whose alarms and events it has. Absent for the default one.</summary>
+    public string? Tenant { get; init; }
+
+    /// <summary>Gets whether that tenant was removed, so that the provider has taken it over. Absent otherwise.</summary>
+    public bool? IsInherited { get; init; }
+
+    /// <summary>Returns the name of the tenant in which it is listed, read and released.</summary>
+    public string ListedIn() => IsInherited is null && Tenant is { } own ? own : DomainTenant.DefaultName;
 
     /// <summary>Returns whether a text has the form of the ID of a record or an alarm.</summary>
     public static bool IsId(string text) => text is { Length: 32 } && text.All(char.IsAsciiHexDigitLower);

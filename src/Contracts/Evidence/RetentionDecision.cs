@@ -74,7 +74,7 @@ public sealed record EvidenceAmount(int Records, long Bytes);
 /// <param name="Operator">For each operator or console user.</param>
 public sealed record EvidenceLimits(EvidenceAmount Store, EvidenceAmount Rules, EvidenceAmount Rule, EvidenceAmount Operator)
 {
-    /// <summary>The most records of a domain. It bounds the replicated state.</summary>
+    /// <summary>The most records of a tenant. It bounds the replicated state.</summary>
     public const int MaxRecords = 10_000;
 
     /// <summary>The maximum size of one record.</summary>
@@ -83,6 +83,14 @@ public sealed record EvidenceLimits(EvidenceAmount Store, EvidenceAmount Rules, 
     /// <summary>Gets the quotas until a decision sets others.</summary>
     public static EvidenceLimits Default { get; } =
         new(new(MaxRecords, 8L << 30), new(5_000, 4L << 30), new(1_000, 1L << 30), new(2_000, 2L << 30));
+
+    /// <summary>Returns a tenant's part of the quotas. It comes on top of those of the default tenant.</summary>
+    public EvidenceLimits For(DomainTenant tenant)
+    {
+        return new(Scale(Store), Scale(Rules), Scale(Rule), Scale(Operator));
+
+        EvidenceAmount Scale(EvidenceAmount most) => new((int)tenant.Scale(most.Records), tenant.Scale(most.Bytes));
+    }
 
     /// <summary>Returns why the quotas are invalid, or null.</summary>
     public string? Check()

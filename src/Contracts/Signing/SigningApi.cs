@@ -8,6 +8,7 @@ public static class SigningApi
     {
         Description = "Each share is encrypted to its custodian. There is no key until one is dealt, which requires feature level 2.",
         VersionOf = response => response.Revision,
+        Tenancy = Tenancy.Shared,
     };
 }
 

@@ -4,8 +4,8 @@ using Massif.Mis.Core.Ledgers;
 
 namespace Massif.Mis.Core.Evidence;
 
-/// <summary>Finds batches in the archive, at the positions that the ledger's seals give. It serves one record.</summary>
-internal sealed class ArchivedBatches(CoreLedger ledger)
+/// <summary>Finds a tenant's batches in its archive, at the positions that the ledger's seals give. It serves one record.</summary>
+internal sealed class ArchivedBatches(CoreLedger ledger, string tenant)
 {
     private readonly Dictionary<ulong, SealedBatch> _sealed = [];
     private List<(long Bundle, ulong Low, ulong High)> _bundles = [];
@@ -20,7 +20,7 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
         var wasCatchingUp = IsCatchingUp();
         try
         {
-            if (ledger.Archive() is null) throw new IOException("the archive is not open");
+            if (ledger.ArchiveOf(tenant) is null) throw new IOException("the archive is not open");
             if (FindSealed(batch, cancel) is { } item && EventLookup.ReadArchived(ledger, item) is [_, ..] parts)
                 return new(parts, item.Channels.Sum(one => one.Events));
         }
@@ -34,7 +34,7 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
     }
 
     private bool IsCatchingUp() => ledger.Archives is not { IsOpen: true } archives || !ledger.Scrubber.IsChecked
-        || archives.All.Any(own => own.Healing is { IsBackfilling: true });
+        || archives.Find(tenant)?.Healing is { IsBackfilling: true };
 
     private SealedBatch? FindSealed(EventId batch, CancellationToken cancel)
     {
@@ -53,7 +53,7 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
             _sealed.Clear();
             _loaded = bundle;
             foreach (var item in seals.SelectMany(body => Seal.BatchesOf(body.Data.Span)))
-                if (item.Batch with { Seq = 0 } == _stream) _sealed[item.Batch.Seq] = item;
+                if (item.Batch with { Seq = 0 } == _stream && item.Tenant == tenant) _sealed[item.Batch.Seq] = item;
         }
 
         return _sealed.GetValueOrDefault(batch.Seq);

@@ -72,14 +72,16 @@ internal sealed class CoreEvidence : IDisposable
 
     public IEnumerable<Metric> Metrics()
     {
-        var status = _table.Status();
+        var table = _table;
+        var status = table.Status(DomainTenant.Default);
         return
         [
-            Metric.Of("massif_vault_records", status.Used.Records),
-            Metric.Of("massif_vault_bytes", status.Used.Bytes),
+            Metric.Of("massif_vault_records", table.Usage.Total.Records),
+            Metric.Of("massif_vault_bytes", table.Usage.Total.Bytes),
             Metric.Of("massif_vault_unsafe_records", status.Unsafe),
             Metric.By(
-                "reason", "massif_vault_rejected_total", status.Rejected.AggregateBy(one => one.Reason, 0L, (sum, one) => sum + one.Count)),
+                "reason", "massif_vault_rejected_total",
+                table.Head.Rejected.AggregateBy(one => one.Reason, 0L, (sum, one) => sum + one.Count)),
             Metric.Of("massif_vault_missing_pieces", _keeper.Missing),
             Metric.Of("massif_vault_damaged_pieces_total", Store.DamageFound),
             Metric.Of("massif_vault_rebuilt_pieces_total", _keeper.Rebuilt),
@@ -149,6 +151,6 @@ internal sealed class CoreEvidence : IDisposable
         _table = table;
     }
 
-    private async Task<FoundBatch?> FindInJournalAsync(EventId id, CancellationToken cancel) =>
-        await _model.FindReadableBatchAsync(id, cancel) is { } one ? FoundBatch.Of(one.Batch.Unpack().Bytes) : null;
+    private async Task<FoundBatch?> FindInJournalAsync(DomainTenant tenant, EventId id, CancellationToken cancel) =>
+        await _model.For(tenant).FindReadableBatchAsync(id, cancel) is { } one ? FoundBatch.Of(one.Batch.Unpack().Bytes) : null;
 }

@@ -13,8 +13,8 @@ namespace Massif.Mis.Core.Evidence;
 
 /// <summary>Reads events from a core's journal and archive, and pieces from the other cores.</summary>
 internal sealed partial class CoreRecordSource(
-    NodeConfig config, Func<EventId, CancellationToken, Task<FoundBatch?>> findInJournal, CoreLedger ledger, VotingClient client,
-    ILogger logger) : IRecordSource
+    NodeConfig config, Func<DomainTenant, EventId, CancellationToken, Task<FoundBatch?>> findInJournal, CoreLedger ledger,
+    VotingClient client, ILogger logger) : IRecordSource
 {
     private static readonly TimeSpan Penalty = TimeSpan.FromMinutes(1);
 
@@ -34,9 +34,11 @@ internal sealed partial class CoreRecordSource(
     public async Task<(RecordHeader Header, byte[] Ciphertext)?> BuildAsync(StoredRecord record, CancellationToken cancel)
     {
         if (PublicKey is not { } key) return null;
-        var archive = config.Options.Core!.Archive is null ? null : new ArchivedBatches(ledger);
+        var tenant = config.Domain.FindTenant(record.Info.Tenant ?? DomainTenant.DefaultName); // Null once it is removed.
+        var archive = config.Options.Core!.Archive is null || tenant is null ? null : new ArchivedBatches(ledger, tenant.Name);
         var plain = await RecordAssembler.BuildAsync(
-            config.Domain.Name, record, async batch => await findInJournal(batch, cancel) ?? archive?.Find(batch, cancel));
+            config.Domain.Name, record,
+            async batch => tenant is null ? null : await findInJournal(tenant, batch, cancel) ?? archive?.Find(batch, cancel));
         // All cores reopen their archives when an epoch begins, and must not agree on a record without events meanwhile.
         if (archive is not null && Waits.MustWait(record.Info.Id, archive.Delay, TimeProvider.System.GetElapsedTime(0))) return null;
         return RecordCodec.Seal(plain, record.Draft!.Salt, seed => KeyWrap.Wrap(key, seed));

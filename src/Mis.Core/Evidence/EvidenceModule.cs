@@ -26,9 +26,12 @@ internal sealed class EvidenceModule(LedgerModule ledger) : CoreModule
 
     public override void Map(ApiRouter api)
     {
-        api.MapJson(EvidenceApi.List, async call => await ReadAsync(api, (table, keys) => table.Page(call.Request, keys), call.Cancel));
-        api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(api, call.Cancel)).Status());
-        api.MapJson(EvidenceApi.Get, call => ReadAsync(api, (table, keys) => table.Describe(call.Request.Id, keys), call.Cancel));
+        api.MapJson(EvidenceApi.List, async call =>
+            await ReadAsync(api, (table, keys) => table.Page(call.Request, keys, call.Scope.Tenant), call.Cancel));
+        api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(api, call.Cancel)).Status(call.Scope.Tenant));
+        api.MapJson(EvidenceApi.Get, call => ReadAsync(
+            api, (table, keys) => table.Find(call.Request.Id, call.Scope.Tenant) is null ? null : table.Describe(call.Request.Id, keys),
+            call.Cancel));
         api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(api, call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
         api.Map(EvidenceApi.Piece, call => ServePieceAsync(api, call, needsRead: true));
         api.Map(BackupApi.Piece, call => ServePieceAsync(api, call, needsRead: false));
@@ -49,8 +52,9 @@ internal sealed class EvidenceModule(LedgerModule ledger) : CoreModule
         var (context, id, table) = (call.Context, call.Request.Id, await GetTableAsync(api, call.Cancel));
         var client = ApiClients.Of(context);
         var reader = client.Signer + (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var user) ? $"/{user}" : "");
-        var header = table.Find(id)?.Info.Header;
-        if (needsRead && header is not null && !client.IsCore && !table.MayRead(reader, id, TimeProvider.System.GetUtcNow()))
+        var isOfReader = needsRead && !client.IsCore; // The other cores and a backup need the pieces of all tenants.
+        var header = (isOfReader ? table.Find(id, call.Scope.Tenant) : table.Find(id))?.Info.Header;
+        if (isOfReader && header is not null && !table.MayRead(reader, id, TimeProvider.System.GetUtcNow()))
         {
             api.CountRejection("read_limit");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "no read of this record by this client is on record");

@@ -68,6 +68,10 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
 
     private bool IsOwn(Leaf leaf) => leaf.Tenant == scope.Tenant.Name;
 
+    // The exports of all tenants have the same signing key.
+    private bool IsProvableByIndex(Leaf leaf) => leaf is { Kind: LeafKind.Decision, Fields: [DecisionKind.Signing] }
+        || (leaf.Kind is LeafKind.Decision or LeafKind.Change or LeafKind.Evidence && IsOwn(leaf));
+
     // The provider reads tiles instead. An alarm's ID can consist of decimal digits too, but is longer than any index.
     private long? IndexIn(string id) => !scope.Tenant.IsDefault && !AlarmId.TryParse(id, out _)
         && long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null;
@@ -84,7 +88,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
 
     private async Task<(LedgerEntry, ProofData)> ProveDecisionAsync(long index, long size, CancellationToken cancel) =>
         index < size && !scope.IsRestricted
-        && await _reader.ReadLeafAsync(index, cancel) is { Kind: LeafKind.Decision or LeafKind.Change } leaf && IsOwn(leaf)
+        && await _reader.ReadLeafAsync(index, cancel) is var leaf && IsProvableByIndex(leaf)
         && await _reader.ReadAsync(index, cancel) is { Body: { } body } entry
             ? (entry, DataOf(leaf, body))
             : throw new LedgerGapException("the ledger has no decision of this tenant at this index; it may have been erased");

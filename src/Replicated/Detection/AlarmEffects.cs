@@ -14,7 +14,7 @@ namespace Massif.Replicated.Detection;
 internal sealed class AlarmEffects(ModuleSet state, AgreedFeed feed)
 {
     private readonly RuleKeeper? _keeper =
-        state.Domain.Tenant.IsDefault && state.Find<AgreedEvidence>() is { } evidence ? new(evidence, state.Find<UnlistedEvents>()) : null;
+        state.Find<AgreedEvidence>() is { } evidence ? new(evidence, state.Domain.Tenant, state.Find<UnlistedEvents>()) : null;
     private Reactions _reactions = new(RuleSet.Empty);
 
     public void Raise(Alarm alarm, RuleSet rules)

@@ -19,7 +19,7 @@ internal static class ReplicatedDetection
         var correlation = new Correlation(state.Domain, rules, state.Counters, triage, effects.Raise, state.Scratch, shared)
         {
             Incidents = state.Find<AgreedIncidents>(),
-            Unlisted = state.Domain.Tenant.IsDefault ? state.Find<UnlistedEvents>() : null,
+            Unlisted = state.Find<UnlistedEvents>(),
             Idle = shared is null
                 ? null
                 : new(state.Domain.Tenant.Number, () => state.Domain.SourceEdges.Any(edge => isDown(edge.Index))),

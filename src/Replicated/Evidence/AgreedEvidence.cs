@@ -25,7 +25,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     public const long Second = 1_000_000_000;
 
     private const long AgreementTimeout = 60 * Second;
-    private const int MaxRejections = 64;
+    private const int MaxRejections = 64, MinRejections = 8; // For each tenant.
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
         .With<EvidenceHead>("version last epoch needed limits cores reads rejected administrators")
@@ -34,10 +34,11 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         .With<EvidenceAmount>("records bytes")
         .With<CoreRow>("id since row")
         .With<ReadPermit>("reader id until")
-        .With<RejectedKeeps>("owner reason count last")
+        .With<RejectedKeeps>("owner reason count last tenant")
         .With<StoredRecord>("info revisions draft sources")
         .With<Contracts.EvidenceRecord>(
-            "id number label subject owner requested until state holders bytes version header ledger_index unlisted_events")
+            "id number label subject owner requested until state holders bytes version header ledger_index unlisted_events "
+            + "tenant is_inherited")
         .With<RecordState>("settling building sealed safe unreadable")
         .With<RecordHeader>("manifest wrap bytes sha256")
         .With<RecordDraft>("salt alarms events proposals due alarms_only")
@@ -87,19 +88,22 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     public string NextId() => Digest.Of(Encoding.UTF8.GetBytes(Invariant($"{ledger.Origin} {_table.Head.Last + 1}"))).ToString()[..32];
 
     /// <summary>Returns the next record, without alarms. Changes nothing.</summary>
-    public StoredRecord Draft(KeepRequest request, string owner, long time) => new(
+    public StoredRecord Draft(KeepRequest request, DomainTenant tenant, string owner, long time) => new(
         new(NextId(), _table.Head.Last + 1, request.Label, request.Subject(), owner, TimeOf(time),
-            KeepPeriod.EndOf(request.Period, TimeOf(time))!.Value, RecordState.Building, [], 0),
+            KeepPeriod.EndOf(request.Period, TimeOf(time))!.Value, RecordState.Building, [], 0)
+        {
+            Tenant = StoredRecord.TenantOf(tenant),
+        },
         0,
         new([], [], request.Events ?? [], []));
 
     /// <summary>Returns why a new or changed record exceeds a quota, or null.</summary>
     public string? CheckQuota(StoredRecord record)
     {
-        var before = _table.Find(record.Info.Id);
-        return before is null && Quotas?.AdmitsManifest(record.Info.Owner, record.Info.Requested) == false
+        var (before, tenant) = (_table.Find(record.Info.Id), TenantOf(record.Info));
+        return before is null && Quotas?.AdmitsManifest(tenant.Name, record.Info.Owner, record.Info.Requested) == false
             ? "ledger_quota"
-            : _table.Usage.Check(before, record, _table.Head.Limits);
+            : _table.Usage.Check(before, record, _table.Head.Limits, tenant);
     }
 
     /// <summary>Stores a draft. A new one gets its salt (E2).</summary>
@@ -121,12 +125,15 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         foreach (var record in Table.Drafts.Values.Where(record => record.Info.State == RecordState.Building)) BuildAgain(record);
     }
 
-    public void CountRejection(string owner, string reason)
+    public void CountRejection(Contracts.EvidenceRecord record, string reason)
     {
         var all = Table.Head.Rejected;
-        var earlier = all.Find(one => one.Owner == owner && one.Reason == reason);
-        all = earlier is not null ? all.Remove(earlier) : all.Count == MaxRejections ? all.RemoveAt(0) : all;
-        Table = Table.With(Table.Head with { Rejected = all.Add(new(owner, reason, (earlier?.Count ?? 0) + 1, TimeOf(Time))) });
+        var own = all.FindAll(one => one.Tenant == record.Tenant);
+        var earlier = own.Find(one => one.Owner == record.Owner && one.Reason == reason);
+        if (earlier is not null) all = all.Remove(earlier);
+        else if (own.Count >= TenantOf(record).Scale(MaxRejections, MinRejections)) all = all.Remove(own[0]);
+        var counted = new RejectedKeeps(record.Owner, reason, (earlier?.Count ?? 0) + 1, TimeOf(Time)) { Tenant = record.Tenant };
+        Table = Table.With(Table.Head with { Rejected = all.Add(counted) });
     }
 
     public Rejection? Check(Post post, long time) =>
@@ -173,6 +180,9 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     private static RecordHeader? Agreed(RecordDraft draft, int cores) => draft.Proposals.GroupBy(one => one.Header)
         .Where(alike => alike.Count() >= cores).Select(alike => alike.Key).MaxBy(header => header.ReadManifest()!.Events);
 
+    private DomainTenant TenantOf(Contracts.EvidenceRecord record) =>
+        record.Tenant is { } name ? domain.Tenants.First(tenant => tenant.Name == name) : DomainTenant.Default;
+
     private void Use(EvidenceTable table)
     {
         if (table.Drafts != _table.Drafts) Deadline = table.Drafts.Values.Min(record => record.Draft!.Due);
@@ -213,13 +223,14 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         var done = record with { Info = info, Draft = null, Sources = new(_table.Head.Needed, [.. builders]) };
         if (record.Draft.AlarmsOnly is null && CheckQuota(done) is { } reason)
         {
-            CountRejection(info.Owner, reason);
+            CountRejection(info, reason);
             KeepAlarmsOnly(record, "quota");
             return;
         }
 
-        Quotas?.ChargeManifest(info.Owner, header.ManifestBytes().Length);
-        ledger.Add(LeafKind.Evidence, [info.Id], header.ManifestBytes());
+        var tenant = TenantOf(info).Name;
+        Quotas?.ChargeManifest(tenant, info.Owner, header.ManifestBytes().Length);
+        ledger.Add(LeafKind.Evidence, Leaf.FieldsOf(tenant, info.Id), header.ManifestBytes());
         Table = Table.With(done);
     }
 

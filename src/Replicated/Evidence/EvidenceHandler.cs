@@ -11,8 +11,8 @@ using Massif.Vault;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Keeps alarms (E1), and puts reads on record (E7).</summary>
-internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms, AgreedCustody custody)
+/// <summary>Keeps the alarms of one tenant (E1), and puts reads on record (E7).</summary>
+internal sealed class EvidenceHandler(AgreedEvidence evidence, DomainTenant tenant, AlarmStore alarms, AgreedCustody custody)
     : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name)
 {
     private const int MaxAlarmBytes = 1024 * 1024, MaxReads = 256, MaxReadsPerReader = 16;
@@ -32,7 +32,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     {
         if (request.Keep is { } keep)
             return FindSame(keep) is null ? Rejection.Invalid(CheckEvents(keep) ?? CheckNew(keep, context)) : null;
-        return evidence.Table.Find(request.Read!.Id) switch
+        return evidence.Table.Find(request.Read!.Id, tenant) switch
         {
             null => Rejection.Invalid($"there is no record {request.Read.Id}"),
             { Info.Header: null } => new(RejectionCodes.Busy, "the record is not sealed yet"),
@@ -81,7 +81,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
         [.. keep.Alarms.Distinct().Select(id => RevisionsOf(id) is [.., var last] ? last.Revision : 0L)];
 
     private IEnumerable<StoredRecord> WithSubject(string subject) =>
-        evidence.Table.Records.Values.Where(one => one.Info.Subject == subject);
+        evidence.Table.Records.Values.Where(one => one.Info.Subject == subject && one.Info.Tenant == StoredRecord.TenantOf(tenant));
 
     // A new revision makes a new record, and so does a retry of an incomplete one. Neither is possible without the alarms.
     private StoredRecord? FindSame(KeepRequest keep)
@@ -103,7 +103,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     private StoredRecord Draft(KeepRequest keep, DecisionContext context)
     {
         var owner = context.Decision.PersonName is { } user ? $"user/{user}" : $"operator/{context.Decision.Operator}";
-        var empty = evidence.Draft(keep, owner, context.Time) with { Revisions = LatestRevisions(keep).Sum() };
+        var empty = evidence.Draft(keep, tenant, owner, context.Time) with { Revisions = LatestRevisions(keep).Sum() };
         return keep.Alarms.Distinct().SelectMany(RevisionsOf).OrderBy(one => one.Ordinal).Select(one => one.Read())
             .Aggregate(empty, AgreedEvidence.WithAlarm);
     }
@@ -130,7 +130,11 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
         var (head, reader, now) = (evidence.Table.Head, context.Decision.Operator, AgreedEvidence.TimeOf(context.Time));
         var reads = head.Reads.RemoveAll(one => one.Until <= now).Add(new(reader, read.Id, now.AddHours(1)));
         if (reads.FindAll(one => one.Reader == reader) is { Count: > MaxReadsPerReader } own) reads = reads.Remove(own[0]);
-        evidence.Table = evidence.Table.With(head with { Reads = reads.Count > MaxReads ? reads.RemoveAt(0) : reads });
-        custody.Ask(RequestOf(read), reader, context.Time);
+
+        // All readers of a tenant count as one, so that they cannot displace the reads of another.
+        if (reads.Count > MaxReads)
+            reads = reads.Remove(reads.GroupBy(one => evidence.Table.Find(one.Id)?.Info.Tenant).MaxBy(alike => alike.Count())!.First());
+        evidence.Table = evidence.Table.With(head with { Reads = reads });
+        custody.Ask(RequestOf(read), tenant.IsDefault ? reader : DomainTenant.Qualify(tenant.Name, ""), context.Time);
     }
 }

@@ -1,4 +1,5 @@
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Vault.Custody;
 
 namespace Massif.Replicated.Evidence;
@@ -6,9 +7,9 @@ namespace Massif.Replicated.Evidence;
 /// <summary>Answers the API's queries about resilient storage.</summary>
 internal static class EvidenceQueries
 {
-    public static EvidencePage Page(this EvidenceTable table, EvidenceQuery query, CustodyBook custody)
+    public static EvidencePage Page(this EvidenceTable table, EvidenceQuery query, CustodyBook custody, DomainTenant tenant)
     {
-        var found = table.Records.Values.Select(record => record.Info)
+        var found = table.Records.Values.Select(record => record.Info).Where(info => info.ListedIn() == tenant.Name)
             .Where(info => info.Number < (query.Before ?? long.MaxValue) && (query.Match is not { } match
                 || info.Label == match || info.Subject == match || info.Id.StartsWith(match, StringComparison.Ordinal)))
             .OrderByDescending(info => info.Number).Take(EvidenceApi.PageSize + 1).ToList();
@@ -24,14 +25,20 @@ internal static class EvidenceQueries
         var record => record?.Info,
     };
 
-    public static EvidenceStatus Status(this EvidenceTable table)
+    /// <summary>Returns the status of a tenant. The provider answers for the pieces of all records.</summary>
+    public static EvidenceStatus Status(this EvidenceTable table, DomainTenant tenant)
     {
-        var readable = table.Records.Values.Where(table.IsReadable).Select(record => record.Info).ToList();
+        var (name, used, total) = (StoredRecord.TenantOf(tenant), table.Usage.Of(tenant), table.Usage.Total);
+        var records = table.Records.Values.Where(record => tenant.IsDefault || record.Info.Tenant == name).ToList();
+        var readable = records.Where(table.IsReadable).Select(record => record.Info).ToList();
         var lacking = table.Head.Cores.Select(core => new LackingPieces(core.Id, readable.Count(info => !info.Holders.Contains(core.Id))));
         return new(
-            table.Head.Version, table.Head.Limits, table.Usage.Total, table.Drafts.Count - table.Settling.Count,
-            table.Records.Values.Count(record => record.Info.State == RecordState.Sealed), [.. lacking.Where(core => core.Records > 0)],
-            table.Head.Rejected, table.Records.Count - table.Drafts.Count - readable.Count);
+            table.Head.Version, table.Head.Limits.For(tenant), used, records.Count(record => record.Info.State == RecordState.Building),
+            records.Count(record => record.Info.State == RecordState.Sealed), [.. lacking.Where(core => core.Records > 0)],
+            table.Head.Rejected.FindAll(one => one.Tenant == name), records.Count(record => record.Draft is null) - readable.Count)
+        {
+            OfTenants = tenant.IsDefault && total != used ? new(total.Records - used.Records, total.Bytes - used.Bytes) : null,
+        };
     }
 
     public static EvidenceRisk RiskWithout(this EvidenceTable table, IReadOnlyCollection<string> cores) =>

@@ -31,7 +31,7 @@ internal sealed record EvidenceTable
     /// <summary>Gets the records that are not sealed, by ID.</summary>
     public ImmutableSortedDictionary<string, StoredRecord> Drafts { get; private init; } = NoRecords;
 
-    /// <summary>Gets the records that are settling, by the ID of their alarm.</summary>
+    /// <summary>Gets the records that are settling, by <see cref="SettlingKey"/>.</summary>
     public ImmutableSortedDictionary<string, StoredRecord> Settling { get; private init; } = NoRecords;
 
     /// <summary>Gets the IDs of the latest released records. A core deletes the files of these only (E10).</summary>
@@ -41,6 +41,9 @@ internal sealed record EvidenceTable
 
     /// <summary>Gets n - f.</summary>
     public int SafeHolders => Head.Cores.Count - Head.Needed + 1;
+
+    /// <summary>Returns the key of an alarm in <see cref="Settling"/>. Two tenants can have alarms with the same ID.</summary>
+    public static string SettlingKey(string? tenant, string alarm) => tenant is null ? alarm : DomainTenant.Qualify(tenant, alarm);
 
     /// <exception cref="FormatException">The bytes are not a snapshot.</exception>
     public static EvidenceTable Read(ReadOnlySpan<byte> state, StateJson json)
@@ -63,6 +66,10 @@ internal sealed record EvidenceTable
     }
 
     public StoredRecord? Find(string id) => Records.GetValueOrDefault(id);
+
+    /// <summary>Returns a record that is listed in a tenant; null for any other.</summary>
+    public StoredRecord? Find(string id, DomainTenant tenant) =>
+        Find(id) is { } record && record.Info.ListedIn() == tenant.Name ? record : null;
 
     public EvidenceTable With(EvidenceHead head) => this with { Head = head with { Version = Head.Version + 1 } };
 
@@ -91,10 +98,11 @@ internal sealed record EvidenceTable
         var added = domain.Replicas.Where(node => !staying.Contains(node.Id))
             .Zip(rows, (node, row) => new CoreRow(node.Id, node.Since, row));
         var head = Head with { Administrators = AdministratorSince.In(domain, Head) };
-        var next = With(head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) });
+        var next = With(head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) })
+            .InheritFromRemovedTenants(domain);
         var isRecoded = next.Head.Needed != Head.Needed;
         if (!isRecoded && next.Head.Cores.SequenceEqual(Head.Cores)) return next;
-        return Records.Values.Aggregate(next, (table, record) => table.With(record with
+        return next.Records.Values.Aggregate(next, (table, record) => table.With(record with
         {
             Info = record.Info with { Holders = isRecoded ? [] : [.. record.Info.Holders.Where(staying.Contains)] },
             Draft = record.Draft is { Proposals.IsEmpty: false } open
@@ -113,15 +121,25 @@ internal sealed record EvidenceTable
         return json.ReadCached<T>(line.TrimEnd((byte)'\n'));
     }
 
+    // Their records stay, because one administrator can remove a tenant, but cannot release a record early (E10).
+    private EvidenceTable InheritFromRemovedTenants(DomainDescription domain)
+    {
+        var removed = domain.Tenants.Where(tenant => tenant.IsRemoved).Select(string? (tenant) => tenant.Name).ToHashSet();
+        var table = this with { Head = Head with { Rejected = Head.Rejected.RemoveAll(one => removed.Contains(one.Tenant)) } };
+        return Records.Values.Where(record => record.Info.IsInherited is null && removed.Contains(record.Info.Tenant))
+            .Aggregate(table, (next, record) => next.With(record with { Info = record.Info with { IsInherited = true } }));
+    }
+
     private EvidenceTable Replace(StoredRecord? before, StoredRecord? after)
     {
         var info = (after ?? before)!.Info;
-        var settling = before is { Info.State: RecordState.Settling } ? Settling.Remove(info.Label) : Settling;
+        var alarm = SettlingKey(info.Tenant, info.Label);
+        var settling = before is { Info.State: RecordState.Settling } ? Settling.Remove(alarm) : Settling;
         return this with
         {
             Records = after is null ? Records.Remove(info.Id) : Records.SetItem(info.Id, after),
             Drafts = after?.Draft is null ? Drafts.Remove(info.Id) : Drafts.SetItem(info.Id, after),
-            Settling = after is { Info.State: RecordState.Settling } ? settling.Add(info.Label, after) : settling,
+            Settling = after is { Info.State: RecordState.Settling } ? settling.Add(alarm, after) : settling,
             Usage = Usage.After(before, after),
         };
     }

@@ -2,9 +2,11 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Custody;
+using Massif.Replicated.Decisions;
 using Massif.Replicated.Holds;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Modules;
+using Massif.Telemetry;
 
 namespace Massif.Replicated.Evidence;
 
@@ -12,16 +14,26 @@ internal static class ReplicatedEvidence
 {
     public static StateModule Create(ModuleSet state)
     {
-        var custody = state.Get<AgreedCustody>();
-        var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody) { Quotas = state.Find<LedgerQuotas>() };
-        var retention = new RetentionHandler(state.Domain, evidence, state.Get<AgreedHolds>());
-        return new(
-            Feature.Evidence, [evidence],
-            [new EvidenceHandler(evidence, state.Get<AlarmTriage>().Store, custody), retention],
-            [new("index of kept evidence, with its copies", 5 * ((EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog))]);
+        var (ledger, custody) = (state.Get<AgreedLedger>(), state.Get<AgreedCustody>());
+        var evidence = new AgreedEvidence(state.Domain, ledger, custody) { Quotas = state.Find<LedgerQuotas>() };
+        return new(Feature.Evidence, [evidence], [.. HandlersOf(state, evidence)], [IndexOf(state.Domain.Tenant)]);
     }
+
+    /// <summary>Returns what a tenant has of it. Its records are in the provider's table, because the cores store all alike.</summary>
+    public static StateModule CreateOfTenant(ModuleSet state) =>
+        new(Feature.Evidence, [], [.. HandlersOf(state, state.Get<AgreedEvidence>())], [IndexOf(state.Domain.Tenant)]);
 
     public static StateModule CreateUnlisted(ModuleSet state) => new(
         Feature.CompleteRecords, [new UnlistedEvents(state.Domain)], [],
-        [new("events that kept alarms do not list, with their copies", 512L * UnlistedEvents.MaxRanges)]);
+        [new("events that kept alarms do not list, with their copies", 512L * UnlistedEvents.MaxRangesOf(state.Domain.Tenant))]);
+
+    private static DecisionHandler[] HandlersOf(ModuleSet state, AgreedEvidence evidence) =>
+    [
+        new EvidenceHandler(evidence, state.Domain.Tenant, state.Get<AlarmTriage>().Store, state.Get<AgreedCustody>()),
+        new RetentionHandler(state.Domain, evidence, state.Get<AgreedHolds>()),
+    ];
+
+    private static MemoryItem IndexOf(DomainTenant tenant) => new(
+        "index of kept evidence, with its copies",
+        5 * ((tenant.Scale(EvidenceLimits.MaxRecords) * 1536) + EvidenceUsage.BacklogOf(tenant)));
 }

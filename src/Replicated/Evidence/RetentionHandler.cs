@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Releases records (E10), sets the quotas, and replaces a lost key (S13).</summary>
+/// <summary>Releases the records of one tenant (E10). The provider also sets the quotas, and replaces a lost key (S13).</summary>
 internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence evidence, AgreedHolds holds)
     : DecisionHandler<RetentionDecision>(DecisionKind.Retention, evidence.Name)
 {
@@ -16,11 +16,14 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
 
     protected override Rejection? Validate(RetentionDecision request, DecisionContext context)
     {
+        if (request.Release is null && !domain.Tenant.IsDefault)
+            return new(RejectionCodes.Forbidden, "only the provider can change the quotas or the key of evidence, and without a tenant");
         if (request.ReplaceKey is true && !evidence.IsKeyLost) return Rejection.Invalid("the evidence key is not lost");
         var table = evidence.Table;
         foreach (var id in request.Release ?? [])
         {
-            if (table.Find(id)?.Info is not { Until: var until } record) return Rejection.Invalid($"there is no record {id}");
+            if (table.Find(id, domain.Tenant)?.Info is not { Until: var until } record)
+                return Rejection.Invalid($"there is no record {id}");
             if (CheckHolds(record) is { } held) return held with { Message = $"record {id}: {held.Message}" };
             if (until <= AgreedEvidence.TimeOf(context.Time)) continue;
             if (EarlyRelease.IsApproved(domain, Kind, context.Decision, signer => Counts(signer, record))) continue;
@@ -44,7 +47,7 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
     private bool Counts(DomainOperator signer, EvidenceRecord record)
     {
         if (evidence.Table.Head.Administrators is not { } administrators) return true;
-        var key = EarlyRelease.FingerprintOf(signer);
+        var key = AdministratorSince.KeyOf(signer);
         return administrators.Exists(one => one.Key == key && one.Record <= record.Number);
     }
 
@@ -52,6 +55,7 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
     private Rejection? CheckHolds(EvidenceRecord record)
     {
         if (holds.Current.Holds.Count == 0) return null;
+        if (record.IsInherited is true) return holds.CheckNone("it cannot be released", removedTenant: record.Tenant);
         var requested = (record.Requested - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         var manifest = record.Header?.ReadManifest();
         if (!Rfc3339.TryParse(manifest?.First ?? "", out var first)) first = 0;

@@ -1,12 +1,14 @@
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Replicated.Evidence;
 
 /// <summary>Keeps the alarms of rules with <c>keep</c>. Each revision enters a record, or is counted as rejected (E9).</summary>
 /// <param name="evidence">The store.</param>
+/// <param name="tenant">The tenant of the rules.</param>
 /// <param name="unlisted">The events that the revisions do not list; null below their feature level.</param>
-internal sealed class RuleKeeper(AgreedEvidence evidence, UnlistedEvents? unlisted)
+internal sealed class RuleKeeper(AgreedEvidence evidence, DomainTenant tenant, UnlistedEvents? unlisted)
 {
     // Revisions of a long attack are up to 10 minutes apart, and should share a record.
     private const int FirstQuietSeconds = 10, LaterQuietSeconds = 15 * 60;
@@ -24,13 +26,14 @@ internal sealed class RuleKeeper(AgreedEvidence evidence, UnlistedEvents? unlist
             _keeping = (_rules = rules).Rules.Select(one => one.Definition).Where(one => one.Keep is not null).ToDictionary(one => one.Id);
         if (!_keeping.TryGetValue(alarm.RuleId, out var rule)) return;
         var id = alarm.Id.ToString();
-        var record = evidence.Table.Settling.GetValueOrDefault(id) ?? Draft(id, rule);
+        var key = EvidenceTable.SettlingKey(StoredRecord.TenantOf(tenant), id);
+        var record = evidence.Table.Settling.GetValueOrDefault(key) ?? Draft(id, rule);
         var isFirst = record.Revisions == alarm.Revision - 1;
         var quiet = Math.Clamp(rule.CloseSeconds, 1, isFirst ? FirstQuietSeconds : LaterQuietSeconds);
         record = AgreedEvidence.WithAlarm(record, alarm);
         var draft = record.Draft! with { Due = evidence.Time + (quiet * AgreedEvidence.Second) };
         record = new(record.Info with { State = RecordState.Settling }, isFirst ? alarm.Revision : 0, draft);
-        if (evidence.CheckQuota(record) is { } reason) evidence.CountRejection(record.Info.Owner, reason);
+        if (evidence.CheckQuota(record) is { } reason) evidence.CountRejection(record.Info, reason);
         else if (unlisted is null || alarm.EventsOmitted == 0) Store(record, isFull: false);
         else StoreWithEvents(record, alarm, rule);
     }
@@ -54,7 +57,7 @@ internal sealed class RuleKeeper(AgreedEvidence evidence, UnlistedEvents? unlist
     }
 
     private StoredRecord Draft(string alarm, RuleDefinition rule) =>
-        evidence.Draft(new(alarm, [alarm], rule.Keep!), EvidenceUsage.Rules + rule.Id, evidence.Time);
+        evidence.Draft(new(alarm, [alarm], rule.Keep!), tenant, EvidenceUsage.Rules + rule.Id, evidence.Time);
 
     private void Store(StoredRecord record, bool isFull)
     {
@@ -79,10 +82,10 @@ internal sealed class RuleKeeper(AgreedEvidence evidence, UnlistedEvents? unlist
 
         // The cores never know the IDs of the other events of a search, a process or a counted alarm.
         var areKnown = rule is { Schedule: null, Process: null } && !rule.CountedRules().Any();
-        if (areKnown && !(isComplete && hasRoom)) evidence.CountRejection(record.Info.Owner, RejectedKeeps.UnlistedEvents);
+        if (areKnown && !(isComplete && hasRoom)) evidence.CountRejection(record.Info, RejectedKeeps.UnlistedEvents);
     }
 
     // A flood of events for one alarm must not use up the room for later alarms.
     private bool HasRoom(StoredRecord record) => evidence.CheckQuota(record) is null
-        && evidence.Table.Usage.IsWithinHalf(evidence.Table.Find(record.Info.Id), record, evidence.Table.Head.Limits);
+        && evidence.Table.Usage.IsWithinHalf(evidence.Table.Find(record.Info.Id), record, evidence.Table.Head.Limits, tenant);
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Evidence;
@@ -12,6 +13,9 @@ namespace Massif.Replicated.Evidence;
 /// <param name="Sources">From where the cores get their pieces; null once it is safe, or if too few remain.</param>
 internal sealed record StoredRecord(EvidenceRecord Info, long Revisions, RecordDraft? Draft = null, RecordSources? Sources = null)
 {
+    /// <summary>Returns the <see cref="EvidenceRecord.Tenant"/> of a tenant's records.</summary>
+    public static string? TenantOf(DomainTenant tenant) => tenant.IsDefault ? null : tenant.Name;
+
     /// <summary>Returns whether a core holds a piece, or is a source.</summary>
     public bool IsOn(string core) => Info.Holders.Contains(core) || Sources?.Cores.Contains(core) == true;
 }

@@ -11,7 +11,7 @@ namespace Massif.Replicated.Evidence;
 internal sealed class UnlistedEvents(DomainDescription domain)
     : StoredState("unlisted-events", Format, domain.FeatureLevel), IOrderedApplication
 {
-    /// <summary>The most ranges of all alarms. One alarm gets half, so that a flood leaves room for the others.</summary>
+    /// <summary>The most ranges of a tenant's alarms. One alarm gets half, so that a flood leaves room for the others.</summary>
     public const int MaxRanges = 32_768;
 
     // A revision is due within 10 minutes. An alarm can also end without one, when its rule is replaced.
@@ -20,8 +20,12 @@ internal sealed class UnlistedEvents(DomainDescription domain)
     private static readonly StateFormat Format = new StateFormat().With<State>("alarms").With<StoredAlarm>("id since events");
 
     private readonly SortedDictionary<string, (long Since, List<EventRange> Ranges)> _alarms = new(StringComparer.Ordinal);
+    private readonly int _maxRanges = MaxRangesOf(domain.Tenant);
     private (AlarmId Alarm, List<EventRange>? Ranges) _last; // Spares most events the lookup.
     private int _ranges;
+
+    /// <summary>Returns a tenant's part of <see cref="MaxRanges"/>.</summary>
+    public static int MaxRangesOf(DomainTenant tenant) => (int)tenant.Scale(MaxRanges);
 
     /// <summary>Adds an event, unless there is no room. Its record then shows that it lacks some.</summary>
     public void Add(AlarmId alarm, in EventId id, long time)
@@ -32,7 +36,7 @@ internal sealed class UnlistedEvents(DomainDescription domain)
         {
             ranges[^1] = last with { Last = id };
         }
-        else if (_ranges < MaxRanges && !(ranges?.Count >= MaxRanges / 2))
+        else if (_ranges < _maxRanges && !(ranges?.Count >= _maxRanges / 2))
         {
             if (ranges is null) _alarms.Add($"{alarm}", (time, ranges = []));
             ranges.Add(new(id, id));

@@ -26,7 +26,6 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
 
     private const long Second = 1_000_000_000;
     private const int MaxAlarmsPerDay = 256, MaxQuotaText = 256;
-    private const string Manifests = $"{QuotaAccount.Evidence}/";
 
     private static readonly StateFormat Format = new StateFormat()
         .With<State>("limits refilled summary_at accounts omitted alarms")
@@ -111,10 +110,12 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
     }
 
     /// <summary>Returns whether the owner of a new record of evidence has quota left for its manifest. Changes nothing.</summary>
-    internal bool AdmitsManifest(string owner, DateTimeOffset time) => Admits(Manifests, owner, SecondsUntil(time.ToUnixTimeSeconds()));
+    internal bool AdmitsManifest(string tenant, string owner, DateTimeOffset time) =>
+        Admits(QuotaAccount.NameOf(QuotaAccount.Evidence, tenant, ""), owner, SecondsUntil(time.ToUnixTimeSeconds()));
 
     /// <summary>Charges a manifest. It is never left out, because the proof of its record needs it.</summary>
-    internal void ChargeManifest(string owner, int bytes) => ChargeAccepted(Manifests, owner, bytes);
+    internal void ChargeManifest(string tenant, string owner, int bytes) =>
+        ChargeAccepted(QuotaAccount.NameOf(QuotaAccount.Evidence, tenant, ""), owner, bytes);
 
     /// <summary>Raises the alarm for a claimant, whose quota the audit trail keeps.</summary>
     internal void ReportClaimant(string claimant) => OmissionOf($"audit/{claimant}", "");

@@ -58,7 +58,6 @@ internal sealed class RulesHandler(
         var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);
         return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
             ?? Rejection.Invalid(intel.Table.CheckKnown(request.Decided.Lists.Remove(IndicatorList.Any)))
-            ?? Rejection.Invalid(correlation.Shared is null ? null : TenantRules.FindUnsupported(request.Decided))
             ?? Rejection.Invalid(TenantRules.FindExcess(domain.Tenant, correlation.OwnRules, request.Decided))
             ?? Rejection.Invalid(CheckSearches(correlation.Rules, request.Rules))
             ?? (estimatesCost ? Rejection.Invalid(RuleChanges.Between(correlation.Rules, request.Rules).CostError()) : null)

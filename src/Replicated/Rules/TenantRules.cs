@@ -54,10 +54,4 @@ internal static class TenantRules
                 ? null
                 : FormattableString.Invariant($"this tenant can have {most} {what} of its own{tenant.QuotaHint()}");
     }
-
-    /// <summary>Returns why rules cannot run in a tenant; null if they can.</summary>
-    public static string? FindUnsupported(RuleSet rules) =>
-        rules.Rules.FirstOrDefault(rule => rule.Definition.Keep is not null) is { Definition.Id: var id }
-            ? $"{id}: keep is not available in a tenant, because kept records are the provider's; use a legal hold: massif hold add"
-            : null;
 }

@@ -63,7 +63,7 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain or all tenants.</summary>
     public bool Hides(string path) => path switch
     {
-        "/evidence" or "/ledger" or "/topics" => ShownTenant is not null,
+        "/ledger" or "/topics" => ShownTenant is not null,
         "/all/alarms" or "/all/incidents" => ShownTenant is not null || Tenants.Count == 0,
         _ => false,
     };

@@ -143,7 +143,7 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain)
             ("/search", acme.Mark("event")), ($"/alarms/{acme.Alarm}", acme.Mark("note")), ("/intel", acme.Mark("list")),
             ("/dashboards", acme.Mark("dashboard")), ("/rules/own", acme.Mark("rule")), ("/blocks", acme.Mark("block")),
             ("/audit", acme.Mark("user")), ("/edit/assets", acme.Mark("asset")), ("/topology", acme.Edge),
-            ("/ledger", "Page not found"), ("/evidence", "Page not found"), ("/topics", "Page not found"),
+            ("/ledger", "Page not found"), ("/evidence", "Kept incidents outlast"), ("/topics", "Page not found"),
             ("/all/alarms", "Page not found"), ("/all/incidents", "Page not found"),
         ];
         foreach (var (path, text) in expected)

@@ -70,8 +70,6 @@ public sealed class SharedRuleTests
     [Fact]
     public void What_cannot_work_in_a_tenant_is_rejected()
     {
-        Assert.Contains("keep is not available", Own(Rule("own", "keep: 90d")), StringComparison.Ordinal);
-        Assert.Contains("keep is not available", Share(Rule("one", "keep: 90d")), StringComparison.Ordinal);
         var blocking = Rule("one", "reaction: {deny: source.ip, for: 1h, edges: [edge1]}");
         Assert.Contains("cannot name edges", Share(blocking), StringComparison.Ordinal);
     }

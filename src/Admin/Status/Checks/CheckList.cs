@@ -43,6 +43,6 @@ internal static class CheckList
     public static IReadOnlyList<IDomainCheck> OfTenant { get; } =
     [
         .. All.Where(check => check is ReplicaCheck or RuleCheck or ClockCheck or CertificateCheck or BlockingCheck or GeoIpCheck
-            or EventCheck or OrderCheck or OutputCheck),
+            or EventCheck or OrderCheck or OutputCheck or EvidenceCheck),
     ];
 }

@@ -105,7 +105,7 @@ public sealed class AgreedEvidenceTests
         Assert.Equal((1, 0), (_rig.Table.RiskWithout(["core1"]).Records, _rig.Table.RiskWithout(["core4"]).Records));
         Assert.NotNull(_rig.Table.RenewalBlocker("core3"));
         _rig.NextEpoch([1, 2, 1, 1, 2, 3, 3]);
-        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, _rig.Table.Status().Lost));
+        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, _rig.Table.Status(DomainTenant.Default).Lost));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class AgreedEvidenceTests
         Assert.Null(_rig.Table.RenewalBlocker("core3"));
         _rig.Hold(2);
         _rig.Post(new([], [], [Last.Id]), 1);
-        Assert.True(_rig.Table.Status() is { Lost: 1, Lacking: [] });
+        Assert.True(_rig.Table.Status(DomainTenant.Default) is { Lost: 1, Lacking: [] });
         Assert.Equal(RecordState.Unreadable, _rig.Table.Describe(Last.Id, _rig.Test.State.Custody)?.State);
         Assert.Null(_rig.Table.RenewalBlocker("core2"));
         _rig.Keep(_rig.Raise());
@@ -166,7 +166,7 @@ public sealed class AgreedEvidenceTests
         Assert.Null(_rig.Decide(DecisionKind.Retention, "ann", new RetentionDecision(ReplaceKey: true)));
         Assert.Equal(RecordState.Unreadable, Listed());
 
-        RecordState Listed() => Assert.Single(_rig.Table.Page(new(), custody.Copy()).Records).State;
+        RecordState Listed() => Assert.Single(_rig.Table.Page(new(), custody.Copy(), DomainTenant.Default).Records).State;
     }
 
     [Fact]

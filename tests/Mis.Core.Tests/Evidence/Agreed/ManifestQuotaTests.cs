@@ -13,7 +13,8 @@ public sealed class ManifestQuotaTests
         var quotas = rig.Test.State.Get<LedgerQuotas>();
         Assert.Null(rig.Decide(DecisionKind.Ledger, "ann", LedgerLimits.TextOf(new LedgerLimits(Alarms: 1).ByKey())));
         Assert.Null(rig.Keep(rig.Raise("first")));
-        quotas.ChargeManifest(rig.Last.Info.Owner, (1024 * 1024) - 300); // Earlier records, which leave less than one manifest.
+        // Earlier records, which leave less than one manifest.
+        quotas.ChargeManifest(DomainTenant.DefaultName, rig.Last.Info.Owner, (1024 * 1024) - 300);
         rig.Propose(rig.Header(), 1, 2);
         Assert.NotNull(rig.Last.Info.LedgerIndex);
 
