@@ -54,6 +54,9 @@ public sealed class TenantColdTierTests : IAsyncLifetime
     [Fact]
     public async Task A_write_off_concerns_only_the_tenant_that_it_names()
     {
+        // An erasure drops the journal, from which the core would repair the objects.
+        await It.RunAsync("erase", Subject, "--reason", "Request", "--yes");
+        await It.AwaitAsync(@"\bdone\b", "erase", "status");
         Directory.Delete(Path.Combine(Store, "tenants", "acme"), recursive: true);
         await It.AwaitAsync("(?m)^lost", "archive", "losses", "--compare");
         string[] writeOff = ["archive", "write-off", "--reason", "Deleted", "--yes"];

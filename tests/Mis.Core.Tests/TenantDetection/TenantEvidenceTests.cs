@@ -11,10 +11,17 @@ namespace Massif.Mis.Core.Tests.TenantDetection;
 /// <summary>The records that rules keep in a tenant are its own (E13).</summary>
 public sealed class TenantEvidenceTests
 {
+    private static readonly NodeKeys Keys = NodeKeys.Create();
+
     private readonly DetectionRig _rig = new();
 
-    public TenantEvidenceTests() =>
+    public TenantEvidenceTests()
+    {
+        // The custodians of the evidence key need keys of their own.
+        var nodes = _rig.Domain.Nodes.Select(node => node with { EndToEndKeys = Keys.Public });
+        _rig.NextEpoch(DomainEdit.WithTenants(_rig.Domain, _rig.Domain.Tenants, [.. nodes]));
         Assert.Null(_rig.Decide("default", DecisionKind.SharedRules, File(Rule("kept", "threshold: 1, keep: 1s"))));
+    }
 
     private EvidenceTable Table => _rig.State.Evidence!.Table;
 
