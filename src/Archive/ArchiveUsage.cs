@@ -21,7 +21,7 @@ public sealed record ArchiveUsage(long Bytes, long LimitBytes, int Days, DateTim
     public long HeldBytes { get; init; }
 
     /// <summary>Gets whether held events leave no room for new ones.</summary>
-    /// <remarks>The room ends at the limit with <see cref="ArchiveOptions.HoldsTakeRoom"/>, and otherwise before the disk is full.</remarks>
+    /// <remarks>Without <see cref="ArchiveOptions.HoldsTakeRoom"/>, that takes a nearly full disk.</remarks>
     public bool IsFull { get; init; }
 
     /// <summary>Gets whether files wait for their deletion until the core has confirmed that it knows all holds.</summary>

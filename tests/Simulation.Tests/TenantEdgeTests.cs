@@ -256,7 +256,7 @@ public sealed class TenantEdgeTests
         public override void BeforeHealing()
         {
             var (ofTenant, ofProvider) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
-            Demand.That(isShared == (ofProvider >= 2 * ofTenant / 3), "FullTenant", $"{ofProvider} and {ofTenant} events have arrived");
+            Demand.That(isShared == (ofProvider >= 2 * ofTenant / 3), "FullTenant", $"{ofProvider} and {ofTenant} events");
         }
     }
 

@@ -40,7 +40,8 @@ internal sealed class EvidenceOperations(DomainSession session)
     {
         var mayDeal = session.FindOperator() is { Role: OperatorRole.Admin, Tenant: null } admin
             && !session.NeedsApproval(DecisionKind.Signing, admin.Id);
-        using var ofProvider = mayDeal && session.Tenant != DomainTenant.DefaultName ? session.In(DomainTenant.DefaultName) : null;
+        using var ofProvider =
+            mayDeal && session.Tenant != DomainTenant.DefaultName ? session.In(DomainTenant.DefaultName) : null;
         return await EnsureKeyAsync(ofProvider ?? session, mayDeal, session.Say, session.Say, cancel);
     }
 

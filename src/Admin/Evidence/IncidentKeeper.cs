@@ -69,7 +69,11 @@ internal sealed class IncidentKeeper(OperationContext context, string? localRule
     private async Task<RuleSet?> ReadRulesAsync(CancellationToken cancel)
     {
         if (TenantRuleFiles.ApplyTo(_cores))
-            return await TenantRuleFiles.ReadAsync(_cores, cancel) is { } files ? RuleFile.Parse("rules", files.File, new()) : null;
+        {
+            var files = await TenantRuleFiles.ReadAsync(_cores, cancel);
+            return files is null ? null : RuleFile.Parse("rules", files.File, new());
+        }
+
         if (await _cores.GetRuleFileAsync(cancel) is { Length: > 0 } decided) return RuleFile.Parse("rules", decided, new());
         var status = await _cores.GetStatusAsync(cancel);
         return ShippedRules.Initial.Prepend(localRules).OfType<string>()

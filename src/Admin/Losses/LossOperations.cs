@@ -23,7 +23,7 @@ internal static class LossOperations
     }
 
     /// <summary>Returns the losses that are not written off.</summary>
-    /// <remarks>Without a tenant, those are the losses of the context's tenant, which for the default one include all others.</remarks>
+    /// <remarks>Without a tenant, the context's applies. The losses of the default one then include those of all.</remarks>
     public static async Task<DomainLosses> ReadLossesAsync(
         this OperationContext context, CancellationToken cancel, string? tenant = null)
     {
@@ -43,7 +43,7 @@ internal static class LossOperations
         static bool HasLostEvents(DomainLosses losses) => losses.Open.Any(loss => loss.Channel != HistoryLoss.Seals);
     }
 
-    /// <summary>Returns losses that concern only one tenant, or with null all. The seals are shared, so they concern all.</summary>
+    /// <summary>Returns losses that concern only one tenant, or with null all. Lost seals always concern all.</summary>
     public static List<HistoryLoss> Confine(IEnumerable<HistoryLoss> losses, string? tenant) =>
         [.. losses.Select(loss => loss.Channel == HistoryLoss.Seals ? loss : loss with { Tenant = tenant })];
 

@@ -101,7 +101,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         var events = count is null ? "all events" : Invariant($"the {count:N0} stored events");
         session.Say($"This destroys {events} of {name}, with its alarms, rules and users. Its name can never be used again.");
         if (await own.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is { Used.Records: > 0 and var records })
-            session.Say(Invariant($"Its records of kept evidence ({records:N0}) stay until they are released, and become the provider's."));
+            session.Say(Invariant($"Its records of kept evidence ({records:N0}) stay, and become the provider's."));
     }
 
     /// <summary>Destroys the key in the domain directory and in the key backups that it knows. Returns what remains.</summary>
@@ -143,8 +143,8 @@ internal sealed class TenantRemoval(DomainSession session, string name)
             if (count == 0) return [];
             return
             [
-                Invariant($"Its records of kept evidence ({count:N0}) are the exception to all of this: the cores and the domain backups ")
-                    + "keep their alarms and events until you release them. See: massif evidence ls",
+                Invariant($"Its records of kept evidence ({count:N0}) are the exception to all of this: the cores and ")
+                    + "the domain backups keep their alarms and events until you release them. See: massif evidence ls",
             ];
         }
         catch (EvidenceException unknown)

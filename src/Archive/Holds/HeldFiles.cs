@@ -30,7 +30,7 @@ public sealed class HeldFiles
     /// <summary>Returns a cutoff, or the start of a hold on the files of a channel if that is earlier.</summary>
     public DateTimeOffset Limit(string? files, DateTimeOffset cutoff) => SinceOf(files) is { } since && since < cutoff ? since : cutoff;
 
-    /// <summary>Returns the periods between the end of a hold and a cutoff in which no hold covers the files of a channel.</summary>
+    /// <summary>Returns the periods between the end of a hold and a cutoff in which a channel's files are not held.</summary>
     public IEnumerable<ColdInterval> ListExpired(string files, DateTimeOffset cutoff)
     {
         var holds = Of(files, Current);

@@ -115,7 +115,8 @@ internal static class RecordChoice
 
             bool IsRequest(SignedText decision)
             {
-                if (EvidenceDecision.Parse(decision.Text, new())?.Keep is not { } keep || keep.Subject() != record.Subject) return false;
+                var keep = EvidenceDecision.Parse(decision.Text, new())?.Keep;
+                if (keep is null || keep.Subject() != record.Subject) return false;
                 if (Complete(id, keep.Alarms) is not null) found = record;
                 return true;
             }

@@ -130,10 +130,10 @@ internal static class HoldCommand
     {
         if (hold.EarlierErasures is not var (entries, events)) return null;
         var option = tenant == DomainTenant.DefaultName ? "" : $" --tenant {tenant}";
-        return Invariant($"WARNING: {hold.Name} does not stop the erasures that were under way when it was added (ledger entries: ")
-            + Invariant($"{string.Join(", ", entries)}; events: {events:N0}). Those of their events that the cores do not refuse ")
-            + "are deleted, and so are the ledger bodies of the alarms that quote them, and these quotes in the backlogs of "
-            + $"outputs. See: massif erase status{option}";
+        return $"WARNING: {hold.Name} does not stop the erasures that were under way when it was added "
+            + Invariant($"(ledger entries: {string.Join(", ", entries)}; events: {events:N0}). Those of their events that the ")
+            + "cores do not refuse are deleted, and so are the ledger bodies of the alarms that quote them, and these quotes "
+            + $"in the backlogs of outputs. See: massif erase status{option}";
     }
 
     private static Cell[] CellsOf(LegalHold hold) =>

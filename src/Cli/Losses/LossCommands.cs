@@ -68,8 +68,8 @@ internal static class LossCommands
             "Accept that the history which \"massif archive losses\" lists as open is lost, so that status, check and backups succeed " +
             "again. The cores first compare their cold objects with the store. Searches then skip what cannot be read, and name its " +
             "period. Nothing is deleted, and events that come back are found again. It requires the role admin. " +
-            "A run covers about 256 ranges, and exits with 1 if more remain. With --tenant all, it writes off each range in every " +
-            "tenant, also in those that have not lost it.")
+            "A run covers about 256 ranges, and exits with 1 if more remain. With --tenant all, it writes off each range in " +
+            "every tenant, also in those that have not lost it.")
         {
             reason, merge, yes, new TenantOption(allowsAll: true),
         };
@@ -81,7 +81,8 @@ internal static class LossCommands
             session.Enter(DomainTenant.DefaultName); // The decision is the provider's, and each of its losses names the tenant.
             await session.CompareColdStoreAsync(cancel);
             var losses = await session.ReadLossesAsync(cancel, tenant);
-            var open = LossOperations.Confine(parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open, tenant);
+            var ranges = parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open;
+            var open = LossOperations.Confine(ranges, tenant);
             if (open.Count == 0)
             {
                 session.Show($"No loss is open{(tenant is null ? "" : $" in the tenant {tenant}")}, so nothing was written off.");
@@ -109,7 +110,7 @@ internal static class LossCommands
     {
         if (session.Domain.Tenants.Count == 0 || session.IsRestricted) return;
         if (await session.ListTenantsWithLossesAsync(cancel) is [_, ..] names)
-            session.Say($"Tenants with open losses include: {string.Join(", ", names)}. To list or write off those, add --tenant NAME.");
+            session.Say($"Tenants with open losses include: {string.Join(", ", names)}. Choose one with --tenant.");
     }
 
     private static async Task WarnOfLimitAsync(DomainSession session, int added, CancellationToken cancel)

@@ -34,7 +34,8 @@ public static class LossClient
         client.GetLossesAsync(new(), cancel);
 
     /// <summary>Returns those of them that a request selects.</summary>
-    public static async Task<DomainLosses> GetLossesAsync(this VotingClient client, LossesRequest request, CancellationToken cancel)
+    public static async Task<DomainLosses> GetLossesAsync(
+        this VotingClient client, LossesRequest request, CancellationToken cancel)
     {
         for (var attempt = 1; ; attempt++)
         {

@@ -68,7 +68,7 @@ public static class LossApi
 }
 
 /// <summary>Selects losses.</summary>
-/// <param name="Tenants">With <c>own</c>, the provider gets those of the tenant default alone, in place of those of all tenants.</param>
+/// <param name="Tenants">With <c>own</c>, the provider gets those of the tenant default alone, not those of all.</param>
 public sealed record LossesRequest([AllowedValues(LossesRequest.Own)] string? Tenants = null)
 {
     /// <summary>The value for one tenant.</summary>

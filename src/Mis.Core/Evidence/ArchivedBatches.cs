@@ -4,7 +4,7 @@ using Massif.Mis.Core.Ledgers;
 
 namespace Massif.Mis.Core.Evidence;
 
-/// <summary>Finds a tenant's batches in its archive, at the positions that the ledger's seals give. It serves one record.</summary>
+/// <summary>Finds a tenant's batches in its archive, at the positions that the seals give. It serves one record.</summary>
 internal sealed class ArchivedBatches(CoreLedger ledger, string tenant)
 {
     private readonly Dictionary<ulong, SealedBatch> _sealed = [];

@@ -30,7 +30,10 @@ internal sealed class EvidenceModule(LedgerModule ledger) : CoreModule
             await ReadAsync(api, (table, keys) => table.Page(call.Request, keys, call.Scope.Tenant), call.Cancel));
         api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(api, call.Cancel)).Status(call.Scope.Tenant));
         api.MapJson(EvidenceApi.Get, call => ReadAsync(
-            api, (table, keys) => table.Find(call.Request.Id, call.Scope.Tenant) is null ? null : table.Describe(call.Request.Id, keys),
+            api,
+            (table, keys) => table.Find(call.Request.Id, call.Scope.Tenant) is null
+                ? null
+                : table.Describe(call.Request.Id, keys),
             call.Cancel));
         api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(api, call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
         api.Map(EvidenceApi.Piece, call => ServePieceAsync(api, call, needsRead: true));

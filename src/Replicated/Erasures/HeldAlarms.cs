@@ -38,5 +38,6 @@ internal sealed class HeldAlarms(AlarmStore store, AgreedHolds holds)
         .Select(channel => ErasedEvents.ChannelOnHold(ErasedEvents.NameOf(channel)))
         .Any(channel => hold.Covers(channel, first, isReplayed ? long.MaxValue : last));
 
-    private static bool Covers(LegalHold hold, Alarm alarm) => Covers(hold, alarm.Channels, alarm.First, alarm.Last, alarm.Replayed);
+    private static bool Covers(LegalHold hold, Alarm alarm) =>
+        Covers(hold, alarm.Channels, alarm.First, alarm.Last, alarm.Replayed);
 }

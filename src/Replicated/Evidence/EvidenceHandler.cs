@@ -80,8 +80,8 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, DomainTenant tena
     private List<long> LatestRevisions(KeepRequest keep) =>
         [.. keep.Alarms.Distinct().Select(id => RevisionsOf(id) is [.., var last] ? last.Revision : 0L)];
 
-    private IEnumerable<StoredRecord> WithSubject(string subject) =>
-        evidence.Table.Records.Values.Where(one => one.Info.Subject == subject && one.Info.Tenant == StoredRecord.TenantOf(tenant));
+    private IEnumerable<StoredRecord> WithSubject(string subject) => evidence.Table.Records.Values
+        .Where(one => one.Info.Subject == subject && one.Info.Tenant == StoredRecord.TenantOf(tenant));
 
     // A new revision makes a new record, and so does a retry of an incomplete one. Neither is possible without the alarms.
     private StoredRecord? FindSame(KeepRequest keep)
@@ -133,7 +133,11 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, DomainTenant tena
 
         // All readers of a tenant count as one, so that they cannot displace the reads of another.
         if (reads.Count > MaxReads)
-            reads = reads.Remove(reads.GroupBy(one => evidence.Table.Find(one.Id)?.Info.Tenant).MaxBy(alike => alike.Count())!.First());
+        {
+            var byTenant = reads.GroupBy(one => evidence.Table.Find(one.Id)?.Info.Tenant);
+            reads = reads.Remove(byTenant.MaxBy(alike => alike.Count())!.First());
+        }
+
         evidence.Table = evidence.Table.With(head with { Reads = reads });
         custody.Ask(RequestOf(read), tenant.IsDefault ? reader : DomainTenant.Qualify(tenant.Name, ""), context.Time);
     }

@@ -33,9 +33,11 @@ internal static class EvidenceQueries
         var readable = records.Where(table.IsReadable).Select(record => record.Info).ToList();
         var lacking = table.Head.Cores.Select(core => new LackingPieces(core.Id, readable.Count(info => !info.Holders.Contains(core.Id))));
         return new(
-            table.Head.Version, table.Head.Limits.For(tenant), used, records.Count(record => record.Info.State == RecordState.Building),
+            table.Head.Version, table.Head.Limits.For(tenant), used,
+            records.Count(record => record.Info.State == RecordState.Building),
             records.Count(record => record.Info.State == RecordState.Sealed), [.. lacking.Where(core => core.Records > 0)],
-            table.Head.Rejected.FindAll(one => one.Tenant == name), records.Count(record => record.Draft is null) - readable.Count)
+            table.Head.Rejected.FindAll(one => one.Tenant == name),
+            records.Count(record => record.Draft is null) - readable.Count)
         {
             OfTenants = tenant.IsDefault && total != used ? new(total.Records - used.Records, total.Bytes - used.Bytes) : null,
         };

@@ -43,7 +43,8 @@ internal sealed record EvidenceTable
     public int SafeHolders => Head.Cores.Count - Head.Needed + 1;
 
     /// <summary>Returns the key of an alarm in <see cref="Settling"/>. Two tenants can have alarms with the same ID.</summary>
-    public static string SettlingKey(string? tenant, string alarm) => tenant is null ? alarm : DomainTenant.Qualify(tenant, alarm);
+    public static string SettlingKey(string? tenant, string alarm) =>
+        tenant is null ? alarm : DomainTenant.Qualify(tenant, alarm);
 
     /// <exception cref="FormatException">The bytes are not a snapshot.</exception>
     public static EvidenceTable Read(ReadOnlySpan<byte> state, StateJson json)

@@ -19,7 +19,7 @@ internal static class ReplicatedEvidence
         return new(Feature.Evidence, [evidence], [.. HandlersOf(state, evidence)], [IndexOf(state.Domain.Tenant)]);
     }
 
-    /// <summary>Returns what a tenant has of it. Its records are in the provider's table, because the cores store all alike.</summary>
+    /// <summary>Returns what a tenant has of it. The records of all tenants are in one table.</summary>
     public static StateModule CreateOfTenant(ModuleSet state) =>
         new(Feature.Evidence, [], [.. HandlersOf(state, state.Get<AgreedEvidence>())], [IndexOf(state.Domain.Tenant)]);
 

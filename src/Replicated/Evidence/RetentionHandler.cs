@@ -17,7 +17,7 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
     protected override Rejection? Validate(RetentionDecision request, DecisionContext context)
     {
         if (request.Release is null && !domain.Tenant.IsDefault)
-            return new(RejectionCodes.Forbidden, "only the provider can change the quotas or the key of evidence, and without a tenant");
+            return new(RejectionCodes.Forbidden, "only the provider can change the quotas or the key, without --tenant");
         if (request.ReplaceKey is true && !evidence.IsKeyLost) return Rejection.Invalid("the evidence key is not lost");
         var table = evidence.Table;
         foreach (var id in request.Release ?? [])

@@ -1,6 +1,6 @@
 namespace Massif.Archive.Tests;
 
-/// <summary>Three tenants share a directory store. They have the same key and events, so only the prefixes keep them apart.</summary>
+/// <summary>Three tenants share a directory store. With the same key and events, only the prefixes keep them apart.</summary>
 public sealed class TenantColdExpiryTests : IDisposable
 {
     private readonly string _root = Scratch.CreateDirectory("massif-tenant-expiry-").FullName;

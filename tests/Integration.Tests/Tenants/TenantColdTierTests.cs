@@ -26,7 +26,8 @@ public sealed class TenantColdTierTests : IAsyncLifetime
         await It.ReadyAsync("edge1", "acme1");
         await It.SendToAcmeAsync(Lines);
         await Senders.SendAsync(It.Listener("syslog-tcp"), Lines);
-        foreach (var tenant in new[] { "acme", "default" }) await It.AwaitAsync("^2\n", "search", "about", "--count", "--tenant", tenant);
+        foreach (var tenant in new[] { "acme", "default" })
+            await It.AwaitAsync("^2\n", "search", "about", "--count", "--tenant", tenant);
         await It.RunAsync("archive", "offload");
     }
 
@@ -77,9 +78,9 @@ public sealed class TenantColdTierTests : IAsyncLifetime
     private async Task<bool> NeedsYearsAsync(string tenant)
     {
         var list = default(ColdListResponse);
-        var core = new BackupClient(It.Client.In(tenant));
+        var (core, path) = (new BackupClient(It.Client.In(tenant)), ColdApi.Objects.PathFor(new(0)));
         await Wait.UntilAsync(
-            async () => (list = (await core.GetAsync("core1", ColdApi.Objects.PathFor(new(0)), default)).As<ColdListResponse>()) is not null,
+            async () => (list = (await core.GetAsync("core1", path, default)).As<ColdListResponse>()) is not null,
             () => "the core lists no objects");
         return list!.Needs[""] < DateTimeOffset.UtcNow.AddYears(-10);
     }

@@ -68,8 +68,9 @@ public sealed class TenantEvidenceTests : IAsyncLifetime
         await AsAnnAsync("evidence", "export", record, "--out", It.At("b"));
         Assert.Equal(await File.ReadAllTextAsync(It.At("a/events.jsonl")), await File.ReadAllTextAsync(It.At("b/events.jsonl")));
 
-        Assert.Contains("Its records of kept evidence", await It.RunAsync("tenant", "rm", "acme", "--yes"), StringComparison.Ordinal);
-        Assert.Contains("ann of the removed tenant acme", await It.RunAsync("evidence", "show", record), StringComparison.Ordinal);
+        var removed = await It.RunAsync("tenant", "rm", "acme", "--yes");
+        Assert.Contains("are the exception", removed, StringComparison.Ordinal);
+        Assert.Contains("of the removed tenant acme", await It.RunAsync("evidence", "show", record), StringComparison.Ordinal);
     }
 
     [Fact]

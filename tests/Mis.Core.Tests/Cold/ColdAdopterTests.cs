@@ -99,7 +99,8 @@ public sealed class ColdAdopterTests : IDisposable
         var core = CoreWithHold(keepsApart);
 
         // The batch at 21 stands for events that waited in a spool, so that their object is held.
-        Assert.Equal([ColdVerdict.Adopted], (await AdoptAsync(core, skips: last => last is > 12 and < 30 and not (21 or 22))).Distinct());
+        var verdicts = await AdoptAsync(core, skips: last => last is > 12 and < 30 and not (21 or 22));
+        Assert.Equal([ColdVerdict.Adopted], verdicts.Distinct());
         Assert.Empty(core.Archive.Repair.FindGaps());
         Assert.False(core.Archive.Range.Expired.Overlaps("", 21, 21));
         Assert.Contains("line 1 of", core.Search(), StringComparison.Ordinal);
@@ -164,7 +165,8 @@ public sealed class ColdAdopterTests : IDisposable
             ReadLedger = () => new(_history.Tree, new([_history])),
         };
         var inventory = new ColdInventory(Options);
-        var found = await inventory.ScanAsync(default).Where(one => skips?.Invoke(one.Entry!.Last) != true).Take(count).ToListAsync();
+        var found = await inventory.ScanAsync(default).Where(one => skips?.Invoke(one.Entry!.Last) != true)
+            .Take(count).ToListAsync();
         var verdicts = (await adopter.AdoptAsync(found, Timeline, default)).ToList();
         for (var i = 0; i < found.Count; i++)
         {

@@ -33,8 +33,8 @@ public sealed class HeldErasureTests
         Assert.Equal((0, 1), (_rig.Last.Pending, _rig.Last.Refused));
         Assert.Contains("a legal hold covers an alarm in the ledger", _rig.Last.Refusal, StringComparison.Ordinal);
 
-        Task<List<BatchVote>> VoteAsync(string tenant, long entry) =>
-            new HeldQuotes(_rig.OpenLedger(), tenant, Holds).ApplyAsync([_rig.VoteOn(unheld), _rig.VoteOn(earlier)], entry, default);
+        Task<List<BatchVote>> VoteAsync(string tenant, long entry) => new HeldQuotes(_rig.OpenLedger(), tenant, Holds)
+            .ApplyAsync([_rig.VoteOn(unheld), _rig.VoteOn(earlier)], entry, default);
     }
 
     [Fact]

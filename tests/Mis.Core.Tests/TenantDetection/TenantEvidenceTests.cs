@@ -39,8 +39,8 @@ public sealed class TenantEvidenceTests
             var tenant = other.Domain.Tenant;
             Assert.Empty(ListedIn(other));
             Assert.Equal((0, tenant.IsDefault), (Table.Status(tenant).Used.Records, Table.Status(tenant).OfTenants is not null));
-            Assert.Contains("there is no record", _rig.Decide(tenant.Name, DecisionKind.Evidence, $"{read}"), StringComparison.Ordinal);
-            Assert.Contains("there is no record", Release(tenant.Name, record), StringComparison.Ordinal);
+            Assert.Contains("no record", _rig.Decide(tenant.Name, DecisionKind.Evidence, $"{read}"), StringComparison.Ordinal);
+            Assert.Contains("no record", Release(tenant.Name, record), StringComparison.Ordinal);
         }
 
         Assert.Null(Release("acme", record));

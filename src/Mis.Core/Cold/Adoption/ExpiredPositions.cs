@@ -35,7 +35,7 @@ internal sealed class ExpiredPositions
     /// <summary>Finds them by the times in the ledger.</summary>
     /// <param name="archive">The archive.</param>
     /// <param name="ledger">Returns the ledger.</param>
-    /// <param name="after">All objects that end after this position have been offered. An earlier one may have held events.</param>
+    /// <param name="after">The position after which all objects have been offered. An earlier one may be held.</param>
     /// <param name="now">The time.</param>
     /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">The ledger is not available.</exception>
@@ -58,7 +58,9 @@ internal sealed class ExpiredPositions
     }
 
     private static async Task<ulong> FindLastBeforeAsync(LedgerReader reader, DateTimeOffset time, CancellationToken cancel) =>
-        await reader.FindSinceAsync(time, cancel) is > 0 and var next ? (await reader.ReadLeafAsync(next - 1, cancel)).Position : 0;
+        await reader.FindSinceAsync(time, cancel) is > 0 and var next
+            ? (await reader.ReadLeafAsync(next - 1, cancel)).Position
+            : 0;
 
     private IEnumerable<(string Channel, ulong First, ulong Last)> RunsIn(ArchiveSpan span) =>
         _runs.Where(run => run.Channel == (span.Channels.Only ?? "") && run.First <= span.Last);

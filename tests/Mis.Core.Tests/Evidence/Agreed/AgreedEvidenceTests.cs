@@ -105,7 +105,8 @@ public sealed class AgreedEvidenceTests
         Assert.Equal((1, 0), (_rig.Table.RiskWithout(["core1"]).Records, _rig.Table.RiskWithout(["core4"]).Records));
         Assert.NotNull(_rig.Table.RenewalBlocker("core3"));
         _rig.NextEpoch([1, 2, 1, 1, 2, 3, 3]);
-        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, _rig.Table.Status(DomainTenant.Default).Lost));
+        var lost = _rig.Table.Status(DomainTenant.Default).Lost;
+        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, lost));
     }
 
     [Fact]
