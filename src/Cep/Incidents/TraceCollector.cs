@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Massif.Events;
 
 namespace Massif.Cep;
@@ -6,7 +7,7 @@ namespace Massif.Cep;
 public sealed class TraceCollector
 {
     private readonly Sightings _sightings = new();
-    private readonly byte[] _filter = new byte[ErasedTraces.FilterBytes];
+    private readonly HashSet<ulong> _digests = [], _hosts = [], _addressesOfHosts = [];
     private long _first = EventTime.Max, _last = EventTime.Min;
 
     /// <summary>Adds a valid event.</summary>
@@ -14,23 +15,28 @@ public sealed class TraceCollector
     {
         _first = Math.Min(_first, EventTime.Of(view));
         _last = Math.Max(_last, EventTime.Of(view));
-        if (view.Stored(EventField.UserName) is { IsEmpty: false } user) Note(ErasedTraces.OfUser(EventText.Decode(user)));
+        if (view.Stored(EventField.UserName) is { IsEmpty: false } user)
+            _digests.Add(ErasedTraces.OfUser(EventText.Decode(user)));
 
         _sightings.Clear();
         _sightings.Read(view, Sightings.SourceOf(view), channel: 0, isSample: true);
         for (var rest = _sightings.Bytes; Sightings.TryTake(ref rest, out var seen, out var names);)
         {
             var (name, detail) = (EventText.Decode(names[..seen.NameLength]), EventText.Decode(names[seen.NameLength..]));
-            Note(ErasedTraces.OfLink(EntityLinks.NameOf(seen.Source, name, detail), seen.Address.ToString()));
+            var link = ErasedTraces.OfLink(EntityLinks.NameOf(seen.Source, name, detail), seen.Address.ToString());
+            var isOfHost = seen.Source is LinkSource.Host or LinkSource.Sender;
+            (isOfHost ? _addressesOfHosts : _digests).Add(link);
+            if (isOfHost) _hosts.Add(ErasedTraces.OfHost(name));
         }
     }
 
     /// <summary>Returns the traces.</summary>
     /// <param name="agreedTime">That of the batch, at which the rules count an event whose edge's clock is ahead.</param>
-    public ErasedTraces Finish(long agreedTime) => new(Math.Min(_first, agreedTime), _last, _filter);
-
-    private void Note(string trace)
+    public ErasedTraces Finish(long agreedTime)
     {
-        foreach (var (index, mask) in ErasedTraces.BitsOf(trace)) _filter[index] |= mask;
+        // One event can list many addresses of its host.
+        var ofHosts = _digests.Count + _addressesOfHosts.Count <= ErasedTraces.MaxDigests ? _addressesOfHosts : _hosts;
+        ulong[] digests = [.. _digests.Concat(ofHosts).Order()];
+        return new(Math.Min(_first, agreedTime), _last, MemoryMarshal.AsBytes<ulong>(digests).ToArray());
     }
 }

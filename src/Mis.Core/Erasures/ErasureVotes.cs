@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Erasures;
 internal sealed class ErasureVotes(
     string self, CoreLedger ledger, ErasedArchives archives, Func<ushort, IReadOnlyList<LegalHold>> holdsOf)
 {
-    private const int MaxPostLength = 96 * 1024; // A claim can have 128 KiB, and the longest vote has about 10.
+    private const int MaxPostLength = 96 * 1024; // A claim can have 128 KiB, and the longest vote has about 75.
     private const int VoteOverhead = 384;
 
     private (Seal Seal, IReadOnlyList<SealedBatch>? Batches)? _seal;
@@ -36,8 +36,10 @@ internal sealed class ErasureVotes(
             cancel.ThrowIfCancellationRequested();
             try
             {
-                votes.Add(await VoteAsync(erasure, ErasedEvents.Parse(line)!, cancel));
-                if ((length += line.Length + (votes[^1].Line?.Length ?? 0) + VoteOverhead) > MaxPostLength) break;
+                var vote = await VoteAsync(erasure, ErasedEvents.Parse(line)!, cancel);
+                length += LengthOf(vote);
+                if (length > MaxPostLength && votes.Count > 0) break;
+                votes.Add(vote);
             }
             catch (Exception failure) when (failure is IOException or InvalidDataException)
             {
@@ -63,6 +65,10 @@ internal sealed class ErasureVotes(
             return [];
         }
     }
+
+    // The digests are in Base64.
+    private static int LengthOf(BatchVote vote) =>
+        vote.Batch.Length + (vote.Line?.Length ?? 0) + ((vote.Traces?.Digests.Length ?? 0) * 4 / 3) + VoteOverhead;
 
     private async Task<BatchVote> VoteAsync(StoredErasure erasure, ErasedEvents named, CancellationToken cancel)
     {

@@ -24,11 +24,15 @@ internal sealed record QuoteSweep(long Through, List<long> Entries)
         var position = redactions.All.Where(one => one.Leaf > after).Min(one => one.Position);
         var first = await reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
         var entries = new List<long>();
-        var alarms = unlinked.Where(one => one.Redaction > after && one.Redaction <= through).Select(one => one.Id).ToHashSet();
+
+        // Two tenants can have alarms with the same ID.
+        var tenants = redactions.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf, one => one.TenantName);
+        var alarms = unlinked.Where(one => one.Redaction > after && one.Redaction <= through)
+            .Select(one => (Tenant: tenants.GetValueOrDefault(one.Redaction), one.Id)).ToHashSet();
         await foreach (var (index, leaf, body) in reader.ReadAsync(first, MayQuote, cancel))
         {
             if (index > through) break;
-            if (body is { Data: var data } && (leaf.Kind == LeafKind.Event || Quotes(data))) entries.Add(index);
+            if (body is { Data: var data } && (leaf.Kind == LeafKind.Event || Quotes(leaf.Tenant, data))) entries.Add(index);
         }
 
         entries.Reverse();
@@ -39,14 +43,14 @@ internal sealed record QuoteSweep(long Through, List<long> Entries)
             && redactions.At(leaf.Position).Any(one => one.Batch is not null && one.Indexes.Contains((ushort)leaf.NumberAt(1))));
 
         // Later revisions repeat what the first has taken from its events.
-        bool Quotes(ReadOnlyMemory<byte> alarm)
+        bool Quotes(string tenant, ReadOnlyMemory<byte> alarm)
         {
             using var json = JsonDocument.Parse(alarm);
             var id = json.RootElement.GetProperty("id").GetString()!;
             var events = json.RootElement.GetProperty("events").EnumerateArray();
             if (events.Any(one => EventId.TryParse(one.GetString()!, out var listed) && redactions.IsErased(listed)))
-                alarms.Add(id);
-            return alarms.Contains(id);
+                alarms.Add((tenant, id));
+            return alarms.Contains((tenant, id));
         }
     }
 

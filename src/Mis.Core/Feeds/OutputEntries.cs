@@ -27,7 +27,7 @@ internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte
 /// <param name="featureLevel">The feature level of the domain.</param>
 internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
-    private (IReadOnlyList<UnlinkedAlarm> Of, Redactions By, ILookup<string, (ulong, bool)> Losses)? _alarms;
+    private (IReadOnlyList<UnlinkedAlarm> Of, Redactions By, ILookup<(int, string), (ulong, bool)> Losses)? _alarms;
 
     /// <summary>Gets or sets the function that returns <see cref="ErasureState.Unlinked"/>.</summary>
     /// <remarks>An alarm leaves that list only when each core has carried its entries into the backlog.</remarks>
@@ -84,7 +84,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         var alarm = Alarm.Read(entry.Data.Span);
         var listsErased = alarm.Events.Any(erased.IsErased);
         if (listsErased && alarm.Events.All(erased.IsErased)) return Blank(entry);
-        var losses = ListLosses(erased)[$"{alarm.Id}"].Where(loss => position <= loss.Through).ToList();
+        var losses = ListLosses(erased)[(entry.Head.Tenant, $"{alarm.Id}")].Where(loss => position <= loss.Through).ToList();
         if (!listsErased && losses.Count == 0) return entry;
         var hasLostEvents = listsErased || losses.Exists(loss => loss.HasLostEvents);
         var rest = hasLostEvents ? alarm.Without(erased.IsErased, keepsAddresses: false) : alarm.WithoutLinks();
@@ -92,13 +92,14 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         return new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
     }
 
-    /// <summary>Returns, by the ID of an alarm, the last position before each redaction that has changed it.</summary>
-    private ILookup<string, (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)
+    /// <summary>Returns, by the tenant and ID of an alarm, the last position before each redaction that has changed it.</summary>
+    private ILookup<(int Tenant, string Id), (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)
     {
         var unlinked = ReadUnlinked();
         if (_alarms is { } known && known.Of == unlinked && known.By == erased) return known.Losses;
-        var agreedAt = erased.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf, one => one.AgreedAt);
-        var losses = unlinked.ToLookup(one => one.Id, one => (agreedAt.GetValueOrDefault(one.Redaction), one.HasLostEvents));
+        var leaves = erased.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf);
+        var losses = unlinked.Where(one => leaves.ContainsKey(one.Redaction)).ToLookup(
+            one => (leaves[one.Redaction].Tenant, one.Id), one => (leaves[one.Redaction].AgreedAt, one.HasLostEvents));
         _alarms = (unlinked, erased, losses);
         return losses;
     }

@@ -61,6 +61,14 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     public static CoreErasure ProgressOf(ErasureState state, string core) =>
         state?.Reports.FirstOrDefault(one => one.Progress.Core == core)?.Progress ?? new(core);
 
+    /// <summary>Returns the tenants with erased events whose deletion a core has yet to report.</summary>
+    public IReadOnlyList<ushort> ListErasing(string core)
+    {
+        var state = InEpoch;
+        var deleted = Math.Max(state.Done, ProgressOf(state, core).Deleted);
+        return [.. state.Erasures.Where(one => one.Record.Redacted > deleted).Select(one => one.Tenant).Distinct()];
+    }
+
     /// <inheritdoc />
     public Rejection? Check(Post post, long time)
     {

@@ -55,7 +55,7 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
     private static readonly StateJson Json = Declare(new())
         .With<ErasurePost>("erasure votes progress entries")
         .With<BatchVote>("batch finding line first last traces")
-        .With<ErasedTraces>("first last filter")
+        .With<ErasedTraces>("first last digests")
         .Canonical;
 
     /// <summary>Reads a post; null if it is malformed or too large.</summary>

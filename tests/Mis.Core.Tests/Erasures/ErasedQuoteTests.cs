@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Ledgers;
@@ -41,6 +42,44 @@ public sealed class ErasedQuoteTests
         Assert.Equal(["pc-2", "pc-2", "pc-3"], LinksOf(_rig.Alarms));
     }
 
+    [Fact]
+    public void Many_erased_leases_take_no_link_of_another_alarm()
+    {
+        const int Erased = 1_000, Kept = 10;
+        (string Address, string Host)[] all = [.. Enumerable.Range(0, Erased + Kept).Select(i => (AddressOf(i), $"pc-{i}"))];
+        var leases = Leases(_rig.Second - 60, all);
+        foreach (var (address, _) in all[(Erased - 1)..]) _rig.Logins(2, address);
+        var before = _rig.Alarms;
+        Assert.Equal(Kept + 1, LinksOf(before).Count());
+
+        _rig.Erase(Some(leases, leases.Indexes[..Erased]));
+        Assert.Equal(all[Erased..].Select(lease => lease.Host), LinksOf(_rig.Alarms));
+        Assert.Equal($"{before[0].Id}", Assert.Single(Unlinked).Id);
+    }
+
+    [Fact]
+    public void The_vote_on_a_batch_with_the_most_links_fits_in_a_post_and_recognizes_them()
+    {
+        var events = Send([.. Enumerable.Range(0, BatchBuilder.EventsMax)], (draft, i) =>
+        {
+            draft.TimeObserved = _rig.Second * Second;
+            draft.Action = EventWord.Of("address_assigned");
+            draft.SetText(EventField.UserName, Encoding.UTF8.GetBytes($"user-{i}"));
+            draft.SetText(EventField.Host, Encoding.UTF8.GetBytes($"pc-{i}"));
+            var own = Enumerable.Range(8 * i, 8).Select(number => $"\"{AddressOf(number)}\"");
+            draft.AddAttribute("host.ip"u8, Encoding.UTF8.GetBytes($"[{string.Join(',', own)}]"));
+            return "192.0.2.1";
+        });
+        var vote = _rig.VoteOn(events);
+        Assert.InRange(new ErasurePost(1, [vote], null, []).ToText().Length, 1, Claim.BytesMax * 3 / 4);
+
+        var link = new EntityLink("pc-7", AddressOf(8 * 7), "host", "events", vote.Traces!.First, vote.Traces.Last);
+        Assert.True(vote.Traces.HasSupplied(link) && vote.Traces.HasUser("user-7"));
+        Assert.False(vote.Traces.HasSupplied(link with { Name = "server" }));
+        Assert.False(vote.Traces.HasSupplied(link with { Address = Own, Source = "dhcp" }));
+        Assert.DoesNotContain(Enumerable.Range(0, 1_000), i => vote.Traces.HasUser($"other-{i}"));
+    }
+
     [Theory]
     [InlineData(-Hour)]
     [InlineData(Hour)]
@@ -54,6 +93,25 @@ public sealed class ErasedQuoteTests
         Assert.Equal(["pc-1"], LinksOf(_rig.Alarms));
         _rig.Erase(current);
         Assert.Empty(LinksOf(_rig.Alarms));
+    }
+
+    [Theory]
+    [InlineData(0, DomainTenant.DefaultName, 1)]
+    [InlineData(1, "acme", 0)]
+    public async Task The_alarm_of_another_tenant_with_the_same_ID_stays_whole(int number, string tenant, int erased)
+    {
+        var leases = Leases(_rig.Second - 60, (Own, "pc-1"), (Neighbor, "pc-2"));
+        _rig.Logins(2, Own);
+        var before = _rig.Alarms;
+        _rig.Erase(Some(leases, 1));
+        var unrelated = _rig.Redactions;
+        _rig.Erase(Some(leases, 0));
+        var last = _rig.Redactions.All.MaxBy(one => one.Leaf)!;
+        var redactions = unrelated.With([last with { Tenant = number, TenantName = tenant }]);
+
+        var sweep = await QuoteSweep.RunAsync(_rig.OpenLedger(), redactions, after: 0, Unlinked, default);
+        Assert.Equal(erased, sweep.Entries.Count);
+        Assert.Equal(1 - erased, LinksOf(ThroughOutput(before, redactions)).Count());
     }
 
     [Fact]
@@ -144,7 +202,11 @@ public sealed class ErasedQuoteTests
         var reasons = _rig.Status.WithoutOtherTenants().Cores.Select(core => core.Waiting).ToList();
         Assert.Equal([true, false, false, false], reasons.Select(reason => reason is not null));
         Assert.DoesNotContain("siem", reasons[0], StringComparison.Ordinal);
+        Assert.Equal([0], _rig.Test.State.Get<AgreedErasures>().ListErasing("core1"));
+        Assert.Empty(_rig.Test.State.Get<AgreedErasures>().ListErasing("core2"));
     }
+
+    private static string AddressOf(int number) => $"10.1.{number / 250}.{(number % 250) + 1}";
 
     private static IEnumerable<string> LinksOf(List<Alarm> alarms) =>
         alarms.SelectMany(alarm => alarm.Links).Select(link => link.Name).Order(StringComparer.Ordinal);
@@ -153,7 +215,7 @@ public sealed class ErasedQuoteTests
         alarms.SelectMany(alarm => alarm.Key).Select(field => field.Value).Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Returns what a lagging output gets of some revisions.</summary>
-    private List<Alarm> ThroughOutput(List<Alarm> alarms)
+    private List<Alarm> ThroughOutput(List<Alarm> alarms, Redactions? redactions = null)
     {
         var feed = new Feed(new MemoryDisk(), 1 << 26);
         feed.BeginCut(1);
@@ -161,7 +223,7 @@ public sealed class ErasedQuoteTests
         feed.EndCut();
         var entries = new OutputEntries(feed, (_, _) => null, FeatureLevels.Level4)
         {
-            ReadRedactions = () => _rig.Redactions,
+            ReadRedactions = () => redactions ?? _rig.Redactions,
             ReadUnlinked = () => Unlinked,
         };
         return [.. alarms.Select((_, i) => Alarm.Read(entries.Find((ulong)i + 1, new())!.Value.Entry.Data.Span))];
