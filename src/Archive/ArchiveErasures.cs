@@ -45,6 +45,12 @@ public sealed class ArchiveErasures : IFileHost
     /// <summary>Gets the erased events.</summary>
     public ErasedSet Current => Known.Current;
 
+    /// <summary>Gets the events that <see cref="Withhold"/> hides.</summary>
+    public ErasedSet Withheld => Known.Withheld;
+
+    /// <summary>Gets whether the domain has ever been restored or recovered. Otherwise no core withholds events.</summary>
+    public bool FollowsRestart => RestartFile.Read(_archive.Options.Directory) > 0;
+
     /// <summary>Gets the number of events that <see cref="Withhold"/> hides, and that no erasure covers.</summary>
     public int WithheldCount => Known.WithheldCount;
 
@@ -80,7 +86,7 @@ public sealed class ArchiveErasures : IFileHost
         if (!Known.Withheld.IsEmpty && erased.Includes(Known.Withheld)) Known.Withhold(ErasedSet.Empty);
     }
 
-    /// <summary>Hides events from searches before a restore uploads them, until they are erased or the epoch ends.</summary>
+    /// <summary>Hides events from searches before a restore uploads them, until they are erased.</summary>
     /// <remarks>It ignores the positions at which the archive has events, because only a decision may hide those.</remarks>
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
     public void Withhold(ErasedSet events)
@@ -89,16 +95,15 @@ public sealed class ArchiveErasures : IFileHost
         using var scope = _setting.EnterScope();
         var view = _archive.View;
         var missing = events.Events.GroupBy(one => one.Position).Where(batch => view.Read(batch.Key).Count == 0);
-        Known.Withhold(Known.Withheld.Union(ErasedSet.Of(missing.SelectMany(batch => batch))));
-        _cache.Clear();
+        AddWithheld(ErasedSet.Of(missing.SelectMany(batch => batch)));
     }
 
-    /// <summary>Shows the withheld events again if an epoch is later than that of the last restart.</summary>
-    /// <exception cref="IOException">The disk cannot be read or written.</exception>
-    public void BeginEpoch(uint epoch)
+    /// <summary>Hides the events that a correct core withholds, even if the archive has them.</summary>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public void AddWithheld(ErasedSet events)
     {
         using var scope = _setting.EnterScope();
-        if (!Known.Withheld.IsEmpty && epoch > RestartFile.Read(_archive.Options.Directory)) EndWithholding();
+        ReplaceWithheld(Withheld.Union(events));
     }
 
     /// <summary>Computes <see cref="FirstNeeded"/> again, and returns it. It falls if the retention has grown.</summary>
@@ -176,7 +181,7 @@ public sealed class ArchiveErasures : IFileHost
     {
         using var scope = _setting.EnterScope();
         Set(Current.Between(0, position));
-        if (!Known.Withheld.IsEmpty) EndWithholding(); // They are from an earlier restore.
+        ReplaceWithheld(Withheld.Between(0, position));
     }
 
     /// <summary>Closes the files that have been replaced.</summary>
@@ -185,9 +190,10 @@ public sealed class ArchiveErasures : IFileHost
         while (_replaced.TryDequeue(out var old)) old.File.Dispose();
     }
 
-    private void EndWithholding()
+    private void ReplaceWithheld(ErasedSet events)
     {
-        Known.Withhold(ErasedSet.Empty);
+        if (events == Withheld) return;
+        Known.Withhold(events);
         _cache.Clear();
     }
 

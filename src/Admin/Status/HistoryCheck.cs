@@ -33,7 +33,7 @@ internal sealed class HistoryCheck : StateCheck
             if (report.Archive?.WithheldEvents is not (> 0 and var events)) continue;
             yield return Finding.Problem(
                 FormattableString.Invariant($"{core}: events that a restore hides from searches without an erasure: {events}"),
-                $"to erase them, repeat the restore: {Restore}. Otherwise, the next change of the domain shows them again");
+                $"to erase them, repeat the restore: {Restore}");
         }
 
         if (domain.Status.LossError is { } loss)

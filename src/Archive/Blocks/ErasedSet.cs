@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Runtime.InteropServices;
 using Massif.Archive.Blocks;
 using Massif.Events;
@@ -40,6 +41,13 @@ public sealed class ErasedSet
             : throw new ArgumentOutOfRangeException(nameof(events), one, "No event has this position and index."));
         return OfKeys([.. keys]);
     }
+
+    /// <summary>Reads what <see cref="ToText"/> returns; null if it is not Base64.</summary>
+    public static ErasedSet? Parse(string text) =>
+        Base64.IsValid(text) ? Decode(Convert.FromBase64String(text)) : null;
+
+    /// <summary>Returns it in Base64.</summary>
+    public string ToText() => Convert.ToBase64String(Bytes);
 
     /// <summary>Returns the events of both sets. That is this instance if the other adds none.</summary>
     public ErasedSet Union(ErasedSet other) => Includes(other) ? this : OfKeys([.. _keys.Span, .. other._keys.Span]);

@@ -179,11 +179,13 @@ public sealed record SearchParameters(
 /// <param name="Since">The RFC 3339 start of the search's time range.</param>
 /// <param name="Until">Its end.</param>
 /// <param name="Clock">Its clock.</param>
+/// <param name="Include">A member of the response that is otherwise left out.</param>
 public sealed record ArchiveRequest(
     [Range(1, 1_024)] int? Shares = null,
     string? Since = null,
     string? Until = null,
-    [AllowedValues("arrival", "event")] string? Clock = null);
+    [AllowedValues("arrival", "event")] string? Clock = null,
+    [AllowedValues("withheld")] string? Include = null);
 
 /// <summary>Where the events of a time range are stored. Cores can differ in it.</summary>
 /// <param name="Events">Number of events in the blocks that overlap the range.</param>
@@ -212,6 +214,9 @@ public sealed record ArchiveResponse(
     /// empty name stands for the channels that are not listed. Absent if there are none.
     /// </summary>
     public string? Expired { get; init; }
+
+    /// <summary>Gets the events that a restore hides until they are erased again, in an internal form. Absent if none.</summary>
+    public string? Withheld { get; init; }
 }
 
 /// <summary>Selects the batches to copy.</summary>

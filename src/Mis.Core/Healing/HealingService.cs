@@ -62,6 +62,9 @@ internal sealed partial class HealingService(
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
     public PreviousInstance? Previous { get; init; }
 
+    /// <summary>Gets what learns the withheld events before any gap is filled; null below feature level 4.</summary>
+    public PeerWithholding? Withholding { get; init; }
+
     /// <inheritdoc cref="SealCheck.HistoryFile"/>
     public string? HistoryFile { get; init; }
 
@@ -187,6 +190,7 @@ internal sealed partial class HealingService(
             }
 
             (healed, pause) = (_time.GetTimestamp(), pause * 2 < LongestPause ? (pause * 2) + Tick : LongestPause);
+            if (current != default) Withholding?.Follow(archive.Erasures, cancel);
             var isDone = healer.Heal(cancel);
             onProgress();
             AfterPass();

@@ -180,6 +180,7 @@ public sealed class CoreLedger : IDisposable
     {
         Tenant = tenant.Name,
         Previous = tenant.IsDefault ? _previous : null,
+        Withholding = _config.Domain.Has(Feature.Erasure) ? new(_config.Domain, _config.Self.Id, ClientFor(tenant)) : null,
         HistoryFile = Path.Combine(_config.Options.DataDirectory, "ledger-history"),
         ReadRedactions = ReadRedactions,
     };

@@ -51,9 +51,6 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <inheritdoc cref="ArchiveOptions.HasSegments"/>
     public bool HasSegments { get; init; }
 
-    /// <summary>Gets the number of the epoch.</summary>
-    public uint Epoch { get; init; }
-
     /// <summary>Gets the tenants that the description lists, including the removed ones.</summary>
     public IReadOnlyList<DomainTenant> Tenants { get; init; } = [];
 
@@ -257,7 +254,6 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private TenantArchive Connect(DomainTenant tenant, EventArchive archive)
     {
-        archive.Erasures.BeginEpoch(Epoch);
         archive.Held.Source = HoldsOf(tenant);
         var own = new TenantArchive(tenant, settings.For(tenant), archive)
         {

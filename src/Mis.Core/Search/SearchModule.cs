@@ -96,7 +96,6 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         ledger.Ledger?.Healing = ledger.Ledger.CreateHealing(DomainTenant.Default, core.Logger);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
-            Epoch = core.Domain.Epoch,
             Tenants = core.Domain.Tenants,
             Shared = shared,
             StreamsSql = core.Domain.Has(Feature.StreamedSql),

@@ -43,6 +43,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
             range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
         if (!range.Expired.IsEmpty) response = response with { Expired = $"{range.Expired}" };
         if (WriteOffVersion() > 0) response = response with { HasWriteOffs = true };
+        if (request.Include is not null && !scope.IsRestricted && archive.Erasures.Withheld is { IsEmpty: false } withheld)
+            response = response with { Withheld = withheld.ToText() };
         if (request.Shares is { } shares && api.Trust.Has(Feature.Slices))
         {
             // The search itself rejects an invalid time.

@@ -67,7 +67,7 @@ public sealed class FileErasureTests(ITestOutputHelper output)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Withheld_events_are_counted_until_they_are_erased_and_return_with_the_next_epoch(bool isRestart)
+    public void Withheld_events_stay_hidden_and_counted_until_they_are_erased(bool isRecovered)
     {
         using var archive = new TestArchive(level: 3);
         archive.Open.Rewind(epoch: 5, position: Batches);
@@ -77,15 +77,23 @@ public sealed class FileErasureTests(ITestOutputHelper output)
         archive.Open.Erasures.Set(repeated);
 
         archive.Reopen();
-        archive.Open.Erasures.BeginEpoch(5);
+        if (isRecovered) archive.Open.Rewind(epoch: 6, position: Batches);
         Assert.Equal(archive.Remaining(Erased), archive.Events(archive.All()));
         Assert.Equal(Erased.Count - repeated.Count, archive.Open.Erasures.WithheldCount);
 
-        if (isRestart) archive.Open.Rewind(epoch: 6, position: Batches);
-        archive.Open.Erasures.BeginEpoch(6);
-        Assert.Equal(archive.Remaining(repeated), archive.Events(archive.All()));
+        archive.Open.Erasures.Set(Erased);
         archive.Reopen();
         Assert.Equal(0, archive.Open.Erasures.WithheldCount);
+    }
+
+    [Fact]
+    public void A_recovery_ends_the_withholding_only_behind_its_position()
+    {
+        using var archive = new TestArchive(level: 3);
+        archive.Open.Erasures.Withhold(Erased);
+        archive.Open.Rewind(epoch: 5, position: 2);
+        archive.Fill();
+        Assert.Equal(archive.Remaining(Erased.Between(0, 2)), archive.Events(archive.All()));
     }
 
     [Fact]

@@ -21,15 +21,7 @@ public sealed class RepeatedErasureTests
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
         var it = rig.It;
-        await it.StartAllHereAsync();
-        await it.AddAcmeAsync();
-        await it.EditAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
-        await File.WriteAllTextAsync(it.At("new.yaml"), DomainText.Of(it.Description) + "approvals:\n  erasure: {admins: 2}\n");
-        await it.EditAsync("domain", "apply", it.At("new.yaml"), "--yes");
-        await it.SendToAcmeAsync(Lines);
-        await AwaitCountAsync(it, 5);
-        await it.RunAsync("domain", "backup", rig.Backup);
-        await rig.BackUpNodesAsync();
+        await BackUpUnderApprovalRuleAsync(rig);
 
         var (code, proposed) = await TryAsync(it, "erase", Subject, "--reason", "Request 1", "--yes", "--tenant", "acme");
         Assert.Equal((6, "5"), (code, await CountAsync(it)));
@@ -45,10 +37,12 @@ public sealed class RepeatedErasureTests
         Assert.Contains(Withheld, (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);
         Assert.Contains(Withheld, (await TryAsync(it, "check")).Printed, StringComparison.Ordinal);
 
-        // Without a decision, the events are hidden only in the epoch of the restore.
+        // They stay hidden in the next epoch.
         await ApproveAsync(it, (await TryAsync(it, "domain", "add", "operator", "carol", "--role", "admin", "--yes")).Printed);
-        await AwaitCountAsync(it, 5);
-        Assert.DoesNotContain("a restore hides", (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);
+        await it.SendToAcmeAsync(["<38>Nov 21 11:16:00 web-1 app: in the next epoch"]);
+        await it.AwaitAsync("^1\n", "search", "next", "--count", "--tenant", "acme");
+        Assert.Equal("2", await CountAsync(it));
+        Assert.Contains(Withheld, (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);
 
         await ApproveAsync(it, (await TryAsync(it, restore)).Printed);
         (code, waiting) = await TryAsync(it, restore);
@@ -58,6 +52,27 @@ public sealed class RepeatedErasureTests
         await it.AwaitAsync("3 +done +done +Repeated", "erase", "status", "--tenant", "acme");
         Assert.Equal("2", await CountAsync(it));
         Assert.Contains("case", await it.InAcmeAsync("hold", "ls", "--json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task A_core_that_copies_the_events_from_its_peers_hides_them_too()
+    {
+        await using var rig = new RestoreRig(options => options);
+        var it = rig.It;
+        await BackUpUnderApprovalRuleAsync(rig);
+        string[] erase = ["erase", Subject, "--reason", "Request 1", "--yes", "--tenant", "acme"];
+        await ApproveAsync(it, (await TryAsync(it, erase)).Printed);
+        await rig.LoseAsync(rig.Nodes);
+        await ApproveAsync(it, (await TryAsync(it, "domain", "restore", rig.Backup, "--yes")).Printed);
+        await AwaitCountAsync(it, 2);
+
+        await it.StopHereAsync("core1");
+        Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
+        await it.StartHereAsync("core1");
+        await Wait.UntilAsync(
+            async () => (await TryAsync(it, "status")).Printed.Contains(Withheld, StringComparison.Ordinal),
+            () => "core1 does not hide the events");
     }
 
     [Fact]
@@ -95,6 +110,20 @@ public sealed class RepeatedErasureTests
         await AwaitCountAsync(it, 2);
         Assert.Matches("(?s)early.*late", await it.RunAsync("hold", "ls", "--tenant", "all"));
         Assert.False(File.Exists(Path.Combine(it.Home, "recovery.pending")));
+    }
+
+    private static async Task BackUpUnderApprovalRuleAsync(RestoreRig rig)
+    {
+        var it = rig.It;
+        await it.StartAllHereAsync();
+        await it.AddAcmeAsync();
+        await it.EditAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await File.WriteAllTextAsync(it.At("new.yaml"), DomainText.Of(it.Description) + "approvals:\n  erasure: {admins: 2}\n");
+        await it.EditAsync("domain", "apply", it.At("new.yaml"), "--yes");
+        await it.SendToAcmeAsync(Lines);
+        await AwaitCountAsync(it, 5);
+        await it.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
     }
 
     /// <summary>Recovers from core4 alone, and starts the new cores. The erasures and holds remain due.</summary>
