@@ -67,9 +67,6 @@ public sealed class EpochBoundary
     /// <summary>Gets whether it lacks the first state, but knows where the order began, so that any checkpoint will do.</summary>
     internal bool HasBareStart => LacksStart && _bareStart is not null;
 
-    /// <summary>Gets what takes the place of the applications in a bare start.</summary>
-    private static ReadOnlySpan<byte> NoApplications => "deleted"u8;
-
     private KeptCheckpoint? EndState => _checkpoints.Store.Newest(PastEpoch.EndKey);
 
     /// <summary>A core that is in the next epoch has shown its description.</summary>
@@ -96,7 +93,7 @@ public sealed class EpochBoundary
     {
         var rest = state.Span;
         var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);
-        if (rest.SequenceEqual(NoApplications))
+        if (rest.SequenceEqual(OrderCheckpoints.NoApplications))
         {
             _bareStart = agreed;
             return true;
@@ -125,7 +122,7 @@ public sealed class EpochBoundary
         BeginStreams(_bareStart!);
         _core.Jump(agreed);
         _checkpoints.ContinueAfter(agreed);
-        StoreBare(_bareStart!);
+        _checkpoints.MakeBare(PastEpoch.StartKey, _bareStart!);
         _kernel.Journal.RequestSnapshot();
         _broadcast.MayRun = true;
         return true;
@@ -148,7 +145,7 @@ public sealed class EpochBoundary
         }
 
         var rest = state.Span;
-        StoreBare(AgreedOrder.Read(_domain.Quorums, ref rest));
+        _checkpoints.MakeBare(PastEpoch.StartKey, AgreedOrder.Read(_domain.Quorums, ref rest));
         return true;
     }
 
@@ -159,14 +156,6 @@ public sealed class EpochBoundary
             _broadcast.Core.RestoreIncarnation(new(tip.Incarnation, tip.Seq, start.Chain, ByInitial: false));
             _kernel.Applications.Begin(tip.Incarnation, tip.Seq, start.Chain);
         }
-    }
-
-    private void StoreBare(AgreedOrder start)
-    {
-        var bytes = new ArrayBufferWriter<byte>();
-        start.Write(bytes);
-        bytes.Write(NoApplications);
-        StoreUnchanged(PastEpoch.StartKey, start, bytes.WrittenMemory);
     }
 
     private void StoreUnchanged(StreamIncarnation key, AgreedOrder agreed, ReadOnlyMemory<byte> state) => _checkpoints.Store.Make(

@@ -16,15 +16,25 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     /// <summary>The same for the one checkpoint that is made on request.</summary>
     private static readonly StreamIncarnation RestKey = new(OrderKey.Stream, 1);
 
+    /// <summary>The same for the bare start that a replica offers beside the whole first state.</summary>
+    private static readonly StreamIncarnation BareKey = new(OrderKey.Stream, 4);
+
+    private static readonly StreamIncarnation[] OfferedKeys = [OrderKey, RestKey, PastEpoch.StartKey, BareKey];
+
     private const int RestMs = 1_000;
+    private const int QueriesForWholeStart = 5; // With the whole state, a peer need not skip the batches of the epoch.
     private const int IntervalsPerCheckpoint = 16; // Each is the whole state of all applications, and not that of one incarnation.
 
     private readonly ulong _interval = (ulong)kernel.Parts.Domain.Protocol.CheckpointInterval * IntervalsPerCheckpoint; // In batches.
     private readonly CheckpointDemand? _demand =
         kernel.Parts.Domain.Has(Feature.Statements) ? new(kernel.Parts.Domain.Replicas.Count) : null;
     private readonly SharedState? _shared = kernel.Journal.Share((byte)TransferRecord.CheckpointState, (byte)TransferRecord.SharedState);
+    private readonly int[] _startQueries = new int[kernel.Parts.Domain.Replicas.Count]; // Of each peer, while it had nothing.
     private ulong _lastRegular;
     private (ulong Height, Instant Since) _rest; // Where the order stood when a peer asked, and since when that counts as rest.
+
+    /// <summary>Gets what takes the place of the applications in a bare start.</summary>
+    public static ReadOnlySpan<byte> NoApplications => "deleted"u8;
 
     public CheckpointStore Store => store;
 
@@ -37,6 +47,14 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     /// <remarks>The states at both ends of an epoch share nothing, because they must outlast the older files.</remarks>
     public void Make(StreamIncarnation key, ulong seq, AgreedOrder state) =>
         store.Make(key, seq, state.Chain, destination => Write(state, destination), key == OrderKey || key == RestKey ? _shared : null);
+
+    /// <summary>Stores a bare start: the order with which the epoch began, without the applications.</summary>
+    public void MakeBare(StreamIncarnation key, AgreedOrder start) =>
+        store.Make(key, CheckpointNumber.BetweenEpochs(start.Batches), start.Chain, destination =>
+        {
+            start.Write(destination);
+            destination.Write(NoApplications);
+        });
 
     public void ContinueAfter(AgreedOrder restored) => _lastRegular = restored.Batches / _interval;
 
@@ -71,7 +89,8 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
         var above = CheckpointNumber.Regular(batches) + 1;
         var regular = store.OffersFrom(OrderKey, above).Where(offer => offer.Seq >= above).ToList();
         _demand?.OnQuery(peer, batches, core.Agreed.Height, regular.Count > 0);
-        return regular.Concat(store.OffersFrom(RestKey, 0)).Concat(store.OffersFrom(PastEpoch.StartKey, 0));
+        var offers = regular.Concat(store.OffersFrom(RestKey, 0)).Concat(store.OffersFrom(PastEpoch.StartKey, 0));
+        return batches == 0 ? offers.Union(OfferBareStart(peer)) : offers;
     }
 
     /// <summary>Stops offering the checkpoints of a wrong state.</summary>
@@ -84,10 +103,31 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     /// <summary>Returns the checkpoint that a peer fetches; null if it is gone.</summary>
     public KeptCheckpoint? OnFetch(ReplicaId peer, ulong seq, in Digest state)
     {
-        var isFound = store.TryFind(OrderKey, seq, out var kept) || store.TryFind(RestKey, seq, out kept)
-            || store.TryFind(PastEpoch.StartKey, seq, out kept);
-        if (!isFound || kept.Offer.State != state) return null;
-        if (kept.Incarnation == RestKey) _demand?.OnFetch(peer);
-        return kept;
+        foreach (var key in OfferedKeys)
+        {
+            if (!store.TryFind(key, seq, out var kept) || kept.Offer.State != state) continue;
+            if (key == RestKey) _demand?.OnFetch(peer);
+            return kept;
+        }
+
+        return null;
+    }
+
+    /// <summary>Offers a bare start to a peer that keeps asking, because after an erasure, others may have only that.</summary>
+    private IEnumerable<CheckpointOffer> OfferBareStart(ReplicaId peer)
+    {
+        ref var queries = ref _startQueries[peer.Index];
+        if (queries <= QueriesForWholeStart) queries++;
+        if (queries <= QueriesForWholeStart || !kernel.Parts.Domain.Has(Feature.Erasure)) return [];
+
+        // Before the first cut, there may be no later checkpoint that f + 1 replicas have.
+        if (store.Newest(PastEpoch.StartKey) is not { } start || start.Offer.Chain == core.Agreed.Chain) return [];
+        if (store.Newest(BareKey) is null && store.Read(start) is { } state)
+        {
+            var rest = state.Span;
+            MakeBare(BareKey, AgreedOrder.Read(kernel.Parts.Domain.Quorums, ref rest));
+        }
+
+        return store.OffersFrom(BareKey, 0);
     }
 }
