@@ -5,6 +5,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 
 namespace Massif.Backup;
@@ -21,6 +22,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private static readonly long MaxSpoolNanoseconds = TimeSpan.FromDays(7).Ticks * TimeSpan.NanosecondsPerTick;
 
     private readonly Dictionary<string, List<ErasedEvents>> _due = []; // By tenant.
+    private readonly List<LaterRedaction> _later = []; // Of batches that the states lack, and that edges may resend.
     private readonly HashSet<(ulong Position, int Index)> _unmatched = [];
 
     /// <summary>Finds the events that the ledger has not erased. The cores need not have them yet.</summary>
@@ -33,20 +35,24 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         {
             // A tenant that is newer than the backup has no events.
             if (session.Domain.TenantAt((ushort)own.Key) is not { IsRemoved: false } tenant) continue;
-            var batches = own.GroupBy(one => (one.Position, one.Channel))
-                .Select(alike => alike.First() with { Indexes = [.. alike.SelectMany(one => one.Indexes).Distinct().Order()] });
-            _due[tenant.Name] = [.. batches];
+            AddDue(tenant.Name, own);
         }
     }
 
     /// <summary>Returns whether a hold might refuse the erasure of those events.</summary>
-    public bool IsCoveredBy(SavedHold saved) => _due.TryGetValue(saved.Tenant, out var batches) && batches.Exists(batch =>
+    public bool IsCoveredBy(SavedHold saved)
     {
-        var last = (batch.Second + 1) * Second;
-        return saved.Hold.Covers(ErasedEvents.ChannelOnHold(batch.Channel), last - MaxSpoolNanoseconds, last);
-    });
+        // A batch that an edge resends gets a new agreed time.
+        return _due.GetValueOrDefault(saved.Tenant, []).Exists(batch => Covers(batch, EndOf(batch)))
+            || _later.Exists(one => one.Tenant == saved.Tenant && Covers(one.Events, long.MaxValue));
 
-    /// <summary>Has the cores hide those events from searches before they get them, until the epoch ends.</summary>
+        static long EndOf(ErasedEvents batch) => (batch.Second + 1) * Second;
+
+        bool Covers(ErasedEvents batch, long last) =>
+            saved.Hold.Covers(ErasedEvents.ChannelOnHold(batch.Channel), EndOf(batch) - MaxSpoolNanoseconds, last);
+    }
+
+    /// <summary>Has the cores hide those events from searches before they get them.</summary>
     /// <exception cref="BackupException">Too few cores do.</exception>
     public async Task WithholdAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
     {
@@ -68,6 +74,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     /// <summary>Erases those events, and waits until they are hidden. Returns false if some are not erased.</summary>
     public async Task<bool> RunAsync(CancellationToken cancel)
     {
+        if (_later.Count > 0) await AddResentAsync(cancel);
         var isDone = true;
         foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
         if (_unmatched.Count == 0) return isDone;
@@ -82,6 +89,37 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         return batches?.FirstOrDefault(one => one.Position == position);
     }
 
+    private static bool Lacks(ResumedState state, ErasureNote note, SealedBatch batch) => note.Origin == state.Point.Origin
+        ? batch.Position > (ulong)state.Point.Position
+        : DateTimeOffset.UnixEpoch.AddTicks(batch.Time / TimeSpan.NanosecondsPerTick) > state.Time;
+
+    private void AddDue(string tenant, IEnumerable<ErasedEvents> batches) => _due[tenant] =
+    [
+        .. _due.GetValueOrDefault(tenant, []).Concat(batches).GroupBy(one => (one.Position, one.Channel))
+            .Select(alike => alike.First() with { Indexes = [.. alike.SelectMany(one => one.Indexes).Distinct().Order()] }),
+    ];
+
+    private void NoteLater(ResumedState state, ErasureNote note)
+    {
+        if (session.Domain.TenantAt((ushort)note.Tenant) is not { IsRemoved: false } tenant) return;
+        foreach (var one in note.Redactions)
+        {
+            if (one.Batch is not { } batch || !Lacks(state, note, batch)) continue;
+            var events = new ErasedEvents(one.Position, one.Channel, batch.Time / Second, one.Indexes);
+            _later.Add(new(tenant.Name, batch.Batch, events, note.Time.AddSeconds(1)));
+        }
+    }
+
+    private async Task AddResentAsync(CancellationToken cancel)
+    {
+        var earliest = states.MinBy(state => state.LastPosition)!;
+        var resent = await new ResentErasures(session, earliest.LastPosition + 1, _later).FindAsync(ReadAsync, cancel);
+        foreach (var own in resent.GroupBy(one => one.Tenant, one => one.Events)) AddDue(own.Key, own);
+
+        async Task<Redactions> ReadAsync(LedgerReader reader) =>
+            (await RedactionMark.ReadAsync(reader, earliest.Redactions, reader.Tree.Head.Size, cancel)).All;
+    }
+
     private async Task<List<(int Tenant, ErasedEvents Events)>> FindDueAsync(ResumedState state, CancellationToken cancel)
     {
         var notes = new SavedErasures(session.Home).Read(state.Time);
@@ -93,6 +131,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         var due = new List<(int, ErasedEvents)>();
         foreach (var note in notes)
         {
+            NoteLater(state, note);
             foreach (var one in note.Redactions.Where(one => one.Position <= state.LastPosition))
             {
                 var indexes = one.Indexes.Except(done.At(one.Position).SelectMany(earlier => earlier.Indexes)).ToList();

@@ -11,6 +11,10 @@ internal sealed class DeliveredQuery(DeliveredCheck check, Spool spool, InitialB
 
     public DeliveredCheck Check => check;
 
+    /// <summary>Gets the last seq that came from a backup; 0 for none.</summary>
+    /// <remarks>The original machine had those batches, so it has sent no others under their seqs.</remarks>
+    public ulong LastRestored { get; init; }
+
     /// <summary>Returns the body of the query if it must be sent now; else null.</summary>
     public byte[]? Next(StreamIncarnation incarnation, bool isLinked, Instant now)
     {
@@ -26,11 +30,14 @@ internal sealed class DeliveredQuery(DeliveredCheck check, Spool spool, InitialB
         if (number != _number || response.Length != _batches.Count) return; // Of another stream, or late.
         var delivered = new List<ulong>();
         for (var i = 0; i < response.Length; i++)
-            if (response[i] == 1) delivered.Add(_batches[i].Seq);
+            if (Confirms((DeliveredAnswer)response[i], _batches[i].Seq)) delivered.Add(_batches[i].Seq);
         check.OnAnswer(from, delivered);
     }
 
     private static Digest DigestOf(ReadOnlyMemory<byte> initial) => Digest.Of(InitialBuilder.Read(initial.Span).HeaderBytes);
+
+    private bool Confirms(DeliveredAnswer answer, ulong seq) =>
+        answer == DeliveredAnswer.Yes || (answer == DeliveredAnswer.Forgotten && seq <= LastRestored);
 
     /// <summary>A batch from before a change of the domain can be known with its old or its new header.</summary>
     private void NameBatches()

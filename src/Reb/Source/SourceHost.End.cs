@@ -37,7 +37,7 @@ public sealed partial class SourceHost
         }
 
         var check = _query?.Check ?? new(_domain.Quorums, _spool.Oldest, _core.Newest, DeliveredBodies.Most / 2, now.Now);
-        _query ??= new(check, _spool, _initials, _parts.NextNonce);
+        _query ??= new(check, _spool, _initials, _parts.NextNonce) { LastRestored = IsRestored ? _newestAtOpen : 0 };
         var isLinked = _reachable.Count(isReachable => isReachable) >= _domain.Quorums.Available;
         if (_query.Next(Incarnation, isLinked, now.Now) is { } body) SendToReplicas(EnvelopeContent.DeliveredQuestion, body);
         if (!check.IsDone || OpenParts.Count > 0 || IsSyncingPart) return; // Only batches move to the next incarnation.

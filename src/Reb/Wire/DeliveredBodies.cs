@@ -49,10 +49,10 @@ public static class DeliveredBodies
         return batches;
     }
 
-    /// <summary>Returns the body of an answer: the number of the question, and for each of its batches 1 for yes or 0 for no.</summary>
-    public static byte[] BuildAnswer(ulong number, IEnumerable<bool> delivered)
+    /// <summary>Returns the body of an answer: the number of the question, and one byte for each of its batches.</summary>
+    public static byte[] BuildAnswer(ulong number, IEnumerable<DeliveredAnswer> answers)
     {
-        byte[] body = [.. new byte[sizeof(ulong)], .. delivered.Select(isDelivered => isDelivered ? (byte)1 : (byte)0)];
+        byte[] body = [.. new byte[sizeof(ulong)], .. answers.Select(answer => (byte)answer)];
         new WireWriter(body).UInt64(number);
         return body;
     }
@@ -64,4 +64,17 @@ public static class DeliveredBodies
         number = reader.UInt64();
         return reader.Rest;
     }
+}
+
+/// <summary>What a replica knows of a batch in a question.</summary>
+public enum DeliveredAnswer : byte
+{
+    /// <summary>It has not delivered it, or has delivered another one under its seq.</summary>
+    No,
+
+    /// <summary>It has delivered it with the same digest.</summary>
+    Yes,
+
+    /// <summary>It is past that seq, but no longer has the digest. From feature level 4.</summary>
+    Forgotten,
 }

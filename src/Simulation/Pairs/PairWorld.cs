@@ -197,8 +197,8 @@ public sealed class PairWorld : IDisposable
     {
         var batches = DeliveredBodies.ReadQuestion(question, out var incarnation, out var number)!;
         var last = _delivered.GetValueOrDefault(incarnation.Number).Last;
-        return DeliveredBodies.BuildAnswer(
-            number, batches.Select(batch => batch.Seq <= last && _published[(incarnation, batch.Seq)] == batch.Digest));
+        var delivered = batches.Select(batch => batch.Seq <= last && _published[(incarnation, batch.Seq)] == batch.Digest);
+        return DeliveredBodies.BuildAnswer(number, delivered.Select(has => has ? DeliveredAnswer.Yes : DeliveredAnswer.No));
     }
 
     private static string[] LinesOf(in InitialMessage initial)

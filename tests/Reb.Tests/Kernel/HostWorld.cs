@@ -293,12 +293,12 @@ internal sealed class SourceNode
 {
     private readonly HostWorld _world;
 
-    public SourceNode(HostWorld world, HostDisk disk, long limit = 64L * 1024 * 1024)
+    public SourceNode(HostWorld world, HostDisk disk, long limit = 64L * 1024 * 1024, ulong restoredUpTo = 0)
     {
         (_world, Disk) = (world, disk);
         Links = HostWorld.AllLinks(HostWorld.Edge);
         foreach (var relay in world.Domain.Relays) Links.Down(relay.Index);
-        Host = new(world.SourcePartsOf(Links, disk, Counters, limit), world.Now);
+        Host = new(world.SourcePartsOf(Links, disk, Counters, limit) with { RestoredUpTo = restoredUpTo }, world.Now);
         Host.OnLinkChange(world.Now);
     }
 

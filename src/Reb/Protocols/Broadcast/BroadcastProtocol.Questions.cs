@@ -21,10 +21,20 @@ public sealed partial class BroadcastProtocol
         // Batches far apart are in different pages, which would have to be read from the disk.
         if (batches.Max(one => one.Seq) - batches.Min(one => one.Seq) >= DeliveredBodies.Most) return true;
         if (!isEntitled || !MayAsk(envelope.Source.Value, now)) return true;
-        var answer = DeliveredBodies.BuildAnswer(
-            number, batches.Select(batch => _payloads.HasDelivered(incarnation, batch.Seq, batch.Digest)));
+        var tips = new List<StreamTip>();
+        Core.CopyTips(tips);
+        var last = tips.Find(tip => tip.Incarnation == incarnation).Delivered;
+        var answer = DeliveredBodies.BuildAnswer(number, batches.Select(batch => AnswerFor(incarnation, batch, last)));
         _kernel.SendToEdge(envelope.Source, EnvelopeContent.DeliveredAnswer, answer, _answerPath++);
         return true;
+    }
+
+    // The digests go with the journal: in a new epoch, with retention, and in the purge after an erasure.
+    private DeliveredAnswer AnswerFor(StreamIncarnation incarnation, NamedBatch batch, ulong lastDelivered)
+    {
+        if (_payloads.HasDelivered(incarnation, batch.Seq, batch.Digest)) return DeliveredAnswer.Yes;
+        var isForgotten = batch.Seq <= lastDelivered && !_payloads.TryGetDigest(incarnation, batch.Seq, out _);
+        return isForgotten && _domain.Has(Feature.Erasure) ? DeliveredAnswer.Forgotten : DeliveredAnswer.No;
     }
 
     private bool MayAsk(ushort edge, Instant now)
