@@ -46,7 +46,7 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
 
         Func<CancellationToken, Task<string?>> BeginPurge()
         {
-            var purge = new JournalPurge(host);
+            var purge = new JournalPurge(host) { ListErasing = () => host.State.Get<AgreedErasures>().ListErasing(self) };
             return cancel => model.AskAnyTimeAsync(current => current == host ? purge.Advance() : "the epoch has ended", cancel);
         }
     }

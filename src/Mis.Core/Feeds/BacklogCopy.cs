@@ -4,6 +4,7 @@ using Massif.Reb.Kernel;
 namespace Massif.Mis.Core.Feeds;
 
 /// <summary>Copies the entries that outputs have yet to receive into the backlog, so that a purge need not wait (F11).</summary>
+/// <remarks>A full copy waits for the provider's readers, and for a tenant's unless another's erasure waits.</remarks>
 /// <param name="kernel">The kernel.</param>
 /// <param name="feed">The feed.</param>
 /// <param name="outputs">The outputs.</param>
@@ -16,11 +17,17 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     private const int StepEntries = 4_096, StepBytes = 8 * 1024 * 1024;
 
     private readonly FeedCursor _cursor = new();
+    private BacklogShares _shares = new(feed.Backlog.LimitBytes);
+    private IReadOnlyList<ushort> _erasing = [];
+    private bool _servesAwaited; // Whether the copy was made while a reader that it waits for was behind.
     private List<BacklogRecord> _copied = [];
     private (ulong First, long EventsBefore, OutputEntry Entry)? _run; // Skipped, and not appended yet.
     private int? _generation; // Of the backlog when the copy began.
     private long _firstFile, _bytes, _receivedBytes, _ticket;
     private ulong _next;
+
+    /// <summary>Gets what lists the tenants whose erasures wait for the purge.</summary>
+    public Func<IReadOnlyList<ushort>> ListErasing { get; init; } = static () => [];
 
     private OutputBacklog Backlog => feed.Backlog;
 
@@ -31,16 +38,20 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     public string? Advance()
     {
         last = Math.Max(last, Math.Min(Backlog.Last, feed.Head)); // Another purge may have deleted more.
-        if (outputs.FindBehind(last) is not { } reader)
+        if (outputs.FindBehind(last, static _ => true) is not { } reader)
         {
             Backlog.Clear();
             return null;
         }
 
         if (feed.Head < last || outputs.Entries.ReadRedactions() is null) return Copying;
+        _erasing = ListErasing();
+        var awaited = outputs.FindBehind(last, IsAwaited);
         if (_next <= last && IsFull) ForgetReceived();
+        if (_next <= last && IsFull && _servesAwaited && awaited is null) Abandon();
         if (_generation != Backlog.Generation) Begin();
-        if (_next <= last && IsFull) return $"{reader} has yet to receive more entries than its backlog can take";
+        _servesAwaited |= awaited is not null;
+        if (_next <= last && IsFull) return $"{awaited ?? reader} has yet to receive more entries than its backlog can take";
         if (_next <= last) CopySome();
         if (_next <= last || !kernel.Journal.HasSynced(_ticket)) return Copying;
         Backlog.Commit(_firstFile, _copied);
@@ -53,6 +64,17 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
         _firstFile = Backlog.BeginCopy();
         _next = outputs.FindLastUnneeded() + 1;
         (_copied, _run, _bytes, _receivedBytes) = ([], null, 0, 0);
+        (_shares, _servesAwaited) = (new(Backlog.LimitBytes), false);
+    }
+
+    private bool IsAwaited(OutputSession output) =>
+        output.Definition.Tenant is var owner && (owner.IsDefault || _erasing.All(tenant => tenant == owner.Number));
+
+    /// <summary>Gives up a copy that is full of what it no longer waits for. In the next one, the shares limit that.</summary>
+    private void Abandon()
+    {
+        if (Backlog.Last == 0) Backlog.Clear();
+        _generation = null;
     }
 
     /// <summary>Makes room by what the outputs have received since the copy began.</summary>
@@ -90,14 +112,19 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
 
         var eventsBefore = entries.FindRecord(position, _cursor)!.CountEvents(position);
         var hasOwner = kernel.Parts.Domain.TenantAt(found.Entry.Head.Tenant) is { IsRemoved: false };
-        if (hasOwner && outputs.IsNeeded(position, found.Entry))
+        var limited = outputs.Sessions.Where(one => one.Needs(position, found.Entry) && !IsAwaited(one))
+            .Select(one => one.Reader).ToList();
+        _shares.Review(limited);
+        if (hasOwner && outputs.IsNeeded(position, found.Entry, _shares.CutOff))
         {
+            var before = _bytes;
             EndRun();
             Append(position, eventsBefore, entries.WithPayload(found));
+            _shares.Charge(limited, _bytes - before);
             return position + 1;
         }
 
-        var skipped = found.Skipped ?? new(position, readers);
+        var skipped = found.Skipped ?? new(position, Array.FindAll(readers, reader => !_shares.CutOff.Contains(reader)));
         if (_run?.Entry.Skipped!.Readers.SequenceEqual(skipped.Readers) == false) EndRun();
         var run = _run ?? (position, eventsBefore, found);
         _run = run with { Entry = run.Entry with { Skipped = skipped } };

@@ -145,10 +145,10 @@ public sealed class OutputProtocol : IProtocol
             bound.Add("index of the outputs' backlog, with a copy", OutputBacklog.MaxEntries, OutputBacklog.IndexBytes);
     }
 
-    /// <summary>Returns an output or a broker that has not acknowledged a position; null if all have.</summary>
-    internal string? FindBehind(ulong position)
+    /// <summary>Returns a broker, or one of some outputs, that has not acknowledged a position; null if all have.</summary>
+    internal string? FindBehind(ulong position, Func<OutputSession, bool> counts)
     {
-        if (Readers.FirstOrDefault(session => session.Position < position)?.Definition is { } behind)
+        if (Readers.FirstOrDefault(session => session.Position < position && counts(session))?.Definition is { } behind)
             return behind.IsOfBroker ? $"the broker on {behind.Gateway}" : $"the output {behind.Name}";
         return FindAbsentBroker() is { } gateway ? $"the broker on {gateway.Id}" : null;
     }
@@ -160,9 +160,10 @@ public sealed class OutputProtocol : IProtocol
     /// <summary>Returns the <see cref="OutputSession.Reader"/> of each output that has not acknowledged a position.</summary>
     internal long[] ListBehind(ulong position) => [.. Sessions.Where(one => one.Position < position).Select(one => one.Reader)];
 
-    /// <summary>Returns whether an output or a broker may still need an entry.</summary>
-    internal bool IsNeeded(ulong position, FeedEntry entry) =>
-        Readers.Any(session => session.Needs(position, entry)) || (!entry.Data.IsEmpty && FindAbsentBroker() is not null);
+    /// <summary>Returns whether a broker, or an output that is not cut off, may still need an entry.</summary>
+    internal bool IsNeeded(ulong position, FeedEntry entry, IReadOnlySet<long> cutOff) =>
+        Readers.Any(session => session.Needs(position, entry) && !cutOff.Contains(session.Reader))
+        || (!entry.Data.IsEmpty && FindAbsentBroker() is not null);
 
     // A gateway without a link may have subscribers that wait for their messages.
     private DomainNode? FindAbsentBroker() => HasTopics

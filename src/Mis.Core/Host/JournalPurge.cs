@@ -33,6 +33,9 @@ public sealed class JournalPurge(CoreHost host)
     /// <summary>Gets whether the first state of the epoch stays, because it has nothing that must be deleted.</summary>
     public bool KeepsStartState { get; init; }
 
+    /// <inheritdoc cref="BacklogCopy.ListErasing"/>
+    public Func<IReadOnlyList<ushort>> ListErasing { get; init; } = static () => [];
+
     // The report of a new reason causes a cut, even in an idle domain. So each epoch has its own text.
     private string NoCut => FormattableString.Invariant($"the cores have yet to decide anything in epoch {Epoch}");
 
@@ -66,7 +69,7 @@ public sealed class JournalPurge(CoreHost host)
             case Step.AwaitSnapshots when journal.CanPurge:
                 (_step, _needed) = (Step.AwaitReaders, Feed.Position); // The old files can have batches that were ordered since.
                 _marked = journal.LastPurged;
-                _backlog = new(Replica.Kernel, Feed, Replica.Outputs, _needed);
+                _backlog = new(Replica.Kernel, Feed, Replica.Outputs, _needed) { ListErasing = ListErasing };
                 return Writing;
             case Step.AwaitSnapshots:
                 // An old file stays while it has a batch that is not ordered. That can last, so the snapshots become rarer.

@@ -5,6 +5,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 
@@ -14,6 +15,8 @@ public sealed class BacklogTests
     private const int Others = 20;
     private const long LimitBytes = 16 * 1024; // For about 12 batches, or 100 other entries.
     private const string Siem = "outputs:\n  - {name: siem, gateway: gateway1, to: {kind: file}}\n";
+
+    private static readonly DomainTenant Acme = new(1, "acme"), Beta = new(2, "beta");
 
     private readonly MemoryDisk _disk = new();
     private readonly FakeLinks _links = new();
@@ -27,7 +30,7 @@ public sealed class BacklogTests
     public BacklogTests()
     {
         using var test = new ApiDomain();
-        var domain = test.At(FeatureLevels.Newest);
+        var domain = DomainEdit.WithTenants(test.At(FeatureLevels.Newest), [Acme, Beta]);
         _links.With(domain.Gateways[0].Index);
         _feed = new(_disk, LimitBytes / 4);
         _kernel = new(new(domain, new(0), null!, null!, null!, _links, _disk, 1 << 26, 5, static () => 1, new()));
@@ -68,13 +71,42 @@ public sealed class BacklogTests
     public void A_full_copy_goes_on_when_the_output_has_received_enough()
     {
         Order(40);
-        var copy = NewCopy();
+        var copy = NewCopy(erasing: Acme);
         Assert.Equal("the output siem has yet to receive more entries than its backlog can take", Purge(copy));
 
         var acked = _feed.Head - (5 * (Others + 1));
         Session.OnAck(new(Session.Key, 1, acked, 0, 0, ""), default);
         Assert.Null(Purge(copy));
         CheckContents(_feed.Backlog, acked + 1, _feed.Head);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_tenants_output_delays_only_its_own_erasures_and_takes_no_room_from_others(bool erasesFirst)
+    {
+        var (dead, other) = (DefineFor(Acme), DefineFor(Beta));
+        Order(10);
+        _feed.BeginCut(1);
+        _feed.Add(new PastDecision(1, default, default, "bob", "domain", 2, ["changed"]), tenant: Beta);
+        _feed.EndCut();
+        Session.OnAck(new(Session.Key, 1, _feed.Head, 0, 0, ""), default);
+        var (ofDead, ofOther) = (DigestsOf(dead), DigestsOf(other));
+
+        var erasing = new List<ushort> { Acme.Number };
+        var copy = new BacklogCopy(_kernel, _feed, _outputs, _feed.Head) { ListErasing = () => erasing };
+        if (erasesFirst) Assert.Contains("the output siem has yet to receive", Purge(copy), StringComparison.Ordinal);
+        erasing.Add(Beta.Number);
+        Assert.Null(Purge(copy));
+
+        Assert.Equal(ofOther, DigestsOf(other));
+        Assert.Null(_feed.Backlog.Find(_feed.Head, default)!.Entry.Skipped);
+        var kept = DigestsOf(dead);
+        Assert.InRange(kept.Length, 2 * Others, ofDead.Length - Others);
+        Assert.Equal(ofDead[..kept.Length], kept);
+        dead.Wanted = (ulong)kept.Length + 1;
+        dead.SendDigests(dead.Wanted, _feed.Head);
+        Assert.Equal(FrameType.OutputGone, (FrameType)Frames.TypeOf(Assert.Single(_links.Take()).Frame));
     }
 
     [Fact]
@@ -110,13 +142,23 @@ public sealed class BacklogTests
         _outputs.EndTurn(default);
     }
 
+    private OutputSession DefineFor(DomainTenant tenant)
+    {
+        var store = new TenantOutputs(_kernel.Parts.Domain.ViewOf(tenant), _feed, null!);
+        store.Replace(OutputList.Parse("outputs", Siem, new())!, 1);
+        IOutputStore[] stores = [.. _feed.OutputsOfTenants(), store];
+        _feed.OutputsOfTenants = () => stores;
+        _outputs.EndTurn(default);
+        return _outputs.Sessions.Last();
+    }
+
     private void Order(int batches)
     {
         for (var i = 0; i < batches; i++)
         {
             _feed.BeginCut(1);
             for (var other = 0; other < Others; other++)
-                _feed.Add(new PastDecision(1, default, default, "ann", "domain", 2, ["changed"]), tenant: new(1, "acme"));
+                _feed.Add(new PastDecision(1, default, default, "ann", "domain", 2, ["changed"]), tenant: Acme);
             var position = _feed.Position + 1;
             var batch = _ordered[position] = FakeReplica.Logins((long)position, 1, message: new('x', 500));
             var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, position);
@@ -125,7 +167,8 @@ public sealed class BacklogTests
         }
     }
 
-    private BacklogCopy NewCopy() => new(_kernel, _feed, _outputs, _feed.Head);
+    private BacklogCopy NewCopy(DomainTenant? erasing = null) =>
+        new(_kernel, _feed, _outputs, _feed.Head) { ListErasing = () => erasing is null ? [] : [erasing.Number] };
 
     /// <summary>Deletes the feed and the payloads once a copy is complete. Otherwise returns what that waits for.</summary>
     private string? Purge(BacklogCopy copy)
