@@ -154,18 +154,60 @@
       replace: '!CheckpointNumber.IsBetweenEpochs(offer.Seq) && who.Count >= 1'
   test: BareStartTests.A_core_that_was_down_begins_with_a_later_checkpoint_that_two_peers_offer
 
-- name: Withheld events stay hidden after the epoch of their restore
+- name: A core with the whole first state offers no bare start
+  patches:
+    - file: src/Reb/Protocols/Order/OrderCheckpoints.cs
+      find: 'return store.OffersFrom(BareKey, 0);'
+      replace: 'return [];'
+  test: MixedStartTests.It_joins_while_a_third_core_is_down
+
+- name: A restored spool repeats what the cores have forgotten
+  patches:
+    - file: src/Reb/Source/DeliveredQuery.cs
+      find: 'seq <= LastRestored'
+      replace: 'seq < LastRestored'
+  test: RestoredSpoolTests.A_backup_repeats_no_batch_that_the_cores_have_delivered_and_forgotten
+
+- name: Any old spool drops what the cores have forgotten
+  patches:
+    - file: src/Reb/Source/SourceHost.End.cs
+      find: 'IsRestored ? _newestAtOpen : 0'
+      replace: '_newestAtOpen'
+  test: RestoredSpoolTests.A_backup_repeats_no_batch_that_the_cores_have_delivered_and_forgotten
+
+- name: A recovery shows withheld events again
   patches:
     - file: src/Archive/ArchiveErasures.cs
-      find: 'epoch > RestartFile.Read('
-      replace: 'epoch > 1 + RestartFile.Read('
-  test: FileErasureTests.Withheld_events_are_counted_until_they_are_erased_and_return_with_the_next_epoch
+      find: 'Withheld.Between(0, position)'
+      replace: 'Withheld.Between(0, 0)'
+  test: FileErasureTests.Withheld_events_stay_hidden_and_counted_until_they_are_erased
+
+- name: The digests of erased names are short
+  patches:
+    - file: src/Cep/Incidents/ErasedTraces.cs
+      find: 'ReadUInt64LittleEndian('
+      replace: 'ReadUInt16LittleEndian('
+  test: ErasedQuoteTests.The_vote_on_a_batch_with_the_most_links_fits_in_a_post_and_recognizes_them
+
+- name: An erasure erases the entries of another tenant's alarm with the same ID
+  patches:
+    - file: src/Mis.Core/Erasures/QuoteSweep.cs
+      find: 'alarms.Contains((tenant, id))'
+      replace: 'alarms.Any(one => one.Id == id)'
+  test: ErasedQuoteTests.The_alarm_of_another_tenant_with_the_same_ID_stays_whole
+
+- name: A vote has more digests than a post can take
+  patches:
+    - file: src/Cep/Incidents/TraceCollector.cs
+      find: '<= ErasedTraces.MaxDigests'
+      replace: '<= 10 * ErasedTraces.MaxDigests'
+  test: ErasedQuoteTests.The_vote_on_a_batch_with_the_most_links_fits_in_a_post_and_recognizes_them
 
 - name: An erasure takes the links of others from the same time
   patches:
     - file: src/Cep/Incidents/ErasedTraces.cs
       find: 'Has(OfLink("", link.Address))'
-      replace: 'Filter.Length > 0'
+      replace: 'Digests.Length > 0'
   test: ErasedQuoteTests.Only_the_links_that_the_events_have_supplied_go
 
 - name: An erasure takes an equal link from another time
@@ -250,6 +292,27 @@
     - file: src/Mis.Core/Feeds/BacklogCopy.cs
       find: 'record.Last <= unneeded'
       replace: 'record.Last <= unneeded && _bytes < 0'
+  test: BacklogTests.A_full_copy_goes_on_when_the_output_has_received_enough
+
+- name: A tenant's output delays the erasure of another
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: '_erasing.All('
+      replace: '_erasing.Any('
+  test: BacklogTests.A_tenants_output_delays_only_its_own_erasures_and_takes_no_room_from_others
+
+- name: An output that is cut off silently misses the rest
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: '!_shares.CutOff.Contains(reader)'
+      replace: 'reader >= 0'
+  test: BacklogTests.A_tenants_output_delays_only_its_own_erasures_and_takes_no_room_from_others
+
+- name: A tenant's erasure cuts off an output of the provider
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'owner.IsDefault || '
+      replace: ''
   test: BacklogTests.A_full_copy_goes_on_when_the_output_has_received_enough
 
 - name: A part of a copy hides the earlier backlog
