@@ -278,6 +278,13 @@ paths:
         schema:
           type: string
           enum: [arrival, event]
+      - name: include
+        in: query
+        required: false
+        description: A member of the response that is otherwise left out.
+        schema:
+          type: string
+          enum: [withheld]
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -4082,6 +4089,9 @@ components:
           type: string
           description: The positions that have expired after the end of a legal hold, by channel, such as `:10-19_40-49,audit:`.
             The empty name stands for the channels that are not listed. Absent if there are none.
+        withheld:
+          type: string
+          description: The events that a restore hides until they are erased again, in an internal form. Absent if none.
     ArchiveRetention:
       type: object
       description: The time that an archive covers, and what its size limits cost.
