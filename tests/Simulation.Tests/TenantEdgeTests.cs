@@ -231,7 +231,8 @@ public sealed class TenantEdgeTests
             var (full, free) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
             // About half of the lines arrive before the tenant is full.
             Demand.That(full < 2 * free / 3, "FullTenant", $"{full} and {free} events have arrived");
-            Assert.InRange((int)world.Cores[0].Host!.Deliveries.Applied(_flood.Stream), Tolerated / 2, Tolerated + 32);
+            var flood = world.Cores[0].Host!.Deliveries.Applied(_flood.Stream);
+            Demand.That(flood is >= Tolerated / 2 and <= Tolerated + 32, "FullTenant", $"{flood} batches of the faulty edge have arrived");
             Assert.Equal(0, Count(world.Cores[0], "massif_tenant_deferred_batches_total{tenant=\"acme\"}"));
         }
 
