@@ -280,6 +280,41 @@
       replace: '!hasOwner || outputs.IsNeeded('
   test: BacklogTests.An_output_gets_the_same_after_each_purge_and_other_entries_take_no_room
 
+- name: An erasure cuts the feed of all tenants
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'position >= _recent.First &&'
+      replace: 'position > _recent.Last &&'
+  test: BacklogTests.Readers_keep_the_newest_entries_within_the_same_bound_after_each_purge
+
+- name: Each purge carries more entries than the one before
+  patches:
+    - file: src/Mis.Core/Feeds/RecentEntries.cs
+      find: 'feed.Backlog.SizeOf(position)'
+      replace: '0'
+  test: BacklogTests.Readers_keep_the_newest_entries_within_the_same_bound_after_each_purge
+
+- name: A purge keeps entries that may quote the erased events
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'isNeeded ? found.Entry'
+      replace: 'isNeeded || position > 0 ? found.Entry'
+  test: BacklogTests.Only_the_erasing_tenant_loses_its_other_entries_and_a_new_output_gets_the_rest
+
+- name: The emptied entries of one tenant are a gap for the outputs of another
+  patches:
+    - file: src/Mis.Core/Feeds/OutputSession.cs
+      find: 'emptied.Head.Tenant == Definition.Tenant.Number'
+      replace: 'emptied.Head.Tenant > 0'
+  test: BacklogTests.Only_the_erasing_tenant_loses_its_other_entries_and_a_new_output_gets_the_rest
+
+- name: A purge keeps the newest entries of a removed tenant
+  patches:
+    - file: src/Mis.Core/Feeds/BacklogCopy.cs
+      find: 'hasOwner ? Carry('
+      replace: 'hasOwner || position > 0 ? Carry('
+  test: BacklogTests.A_removed_tenant_leaves_nothing_and_no_gap_for_others
+
 - name: A later output silently misses what the backlog has skipped
   patches:
     - file: src/Mis.Core/Feeds/OutputSession.cs

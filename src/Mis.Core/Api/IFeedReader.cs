@@ -24,6 +24,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
     /// <summary>Gets the events that a client must not get, nor the alarms that list them; null if none is erased.</summary>
     public Redactions? Erased { get; init; }
 
+    /// <summary>Gets the indexes of the events that an erasure has removed from the batch, ascending; null for none.</summary>
+    internal ushort[]? Missing { get; init; }
+
     /// <summary>Gets how many bytes it has.</summary>
     public int Bytes => Batch?.Batch.Bytes.Length ?? Data.Length;
 }

@@ -1,9 +1,10 @@
 using Massif.Domain;
 using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
 
 namespace Massif.Mis.Core.Feeds;
 
-/// <summary>Copies the entries that outputs have yet to receive into the backlog, so that a purge need not wait (F11).</summary>
+/// <summary>Copies the newest entries, and those that outputs lack, into the backlog before a purge (F11).</summary>
 /// <remarks>A full copy waits for the provider's readers, and for a tenant's unless another's erasure waits.</remarks>
 /// <param name="kernel">The kernel.</param>
 /// <param name="feed">The feed.</param>
@@ -11,12 +12,13 @@ namespace Massif.Mis.Core.Feeds;
 /// <param name="last">The last position that the purge deletes.</param>
 internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outputs, ulong last)
 {
-    private const string Copying = "the entries that outputs have yet to receive are being copied";
+    private const string Copying = "the entries that readers of the feed may still need are being copied";
 
     // The host's thread does nothing else during a step.
     private const int StepEntries = 4_096, StepBytes = 8 * 1024 * 1024;
 
     private readonly FeedCursor _cursor = new();
+    private RecentEntries _recent = new(feed, last);
     private BacklogShares _shares = new(feed.Backlog.LimitBytes);
     private IReadOnlyList<ushort> _erasing = [];
     private bool _servesAwaited; // Whether the copy was made while a reader that it waits for was behind.
@@ -31,27 +33,24 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
 
     private OutputBacklog Backlog => feed.Backlog;
 
-    // The next position can end a run and add a record of its own.
-    private bool IsFull => _copied.Count + 2 > OutputBacklog.MaxRecords || _bytes >= Backlog.LimitBytes;
+    // The next position can end a run and add a record of its own. The newest entries have their own limits.
+    private bool IsFull =>
+        _next < _recent.First && (_copied.Count + 2 > OutputBacklog.MaxRecords || _bytes >= Backlog.LimitBytes);
 
     /// <summary>Does the next step. Returns what it waits for, or null once the journal is not needed any more.</summary>
     public string? Advance()
     {
         last = Math.Max(last, Math.Min(Backlog.Last, feed.Head)); // Another purge may have deleted more.
-        if (outputs.FindBehind(last, static _ => true) is not { } reader)
-        {
-            Backlog.Clear();
-            return null;
-        }
-
         if (feed.Head < last || outputs.Entries.ReadRedactions() is null) return Copying;
+        if (_recent.Last != last) _recent = new(feed, last);
+        if (!_recent.Advance()) return Copying;
         _erasing = ListErasing();
-        var awaited = outputs.FindBehind(last, IsAwaited);
-        if (_next <= last && IsFull) ForgetReceived();
-        if (_next <= last && IsFull && _servesAwaited && awaited is null) Abandon();
+        var awaited = outputs.FindBehind(_recent.First - 1, IsAwaited);
+        if (IsFull) ForgetReceived();
+        if (IsFull && _servesAwaited && awaited is null) Abandon();
         if (_generation != Backlog.Generation) Begin();
         _servesAwaited |= awaited is not null;
-        if (_next <= last && IsFull) return $"{awaited ?? reader} has yet to receive more entries than its backlog can take";
+        if (IsFull) return $"{awaited ?? "an output"} has yet to receive more entries than its backlog can take";
         if (_next <= last) CopySome();
         if (_next <= last || !kernel.Journal.HasSynced(_ticket)) return Copying;
         Backlog.Commit(_firstFile, _copied);
@@ -62,7 +61,7 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     {
         _generation = Backlog.Generation;
         _firstFile = Backlog.BeginCopy();
-        _next = outputs.FindLastUnneeded() + 1;
+        _next = Math.Min(outputs.FindLastUnneeded() + 1, _recent.First);
         (_copied, _run, _bytes, _receivedBytes) = ([], null, 0, 0);
         (_shares, _servesAwaited) = (new(Backlog.LimitBytes), false);
     }
@@ -115,11 +114,13 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
         var limited = outputs.Sessions.Where(one => one.Needs(position, found.Entry) && !IsAwaited(one))
             .Select(one => one.Reader).ToList();
         _shares.Review(limited);
-        if (hasOwner && outputs.IsNeeded(position, found.Entry, _shares.CutOff))
+        var isNeeded = hasOwner && outputs.IsNeeded(position, found.Entry, _shares.CutOff);
+        if (isNeeded || (position >= _recent.First && found.Skipped is null))
         {
             var before = _bytes;
             EndRun();
-            Append(position, eventsBefore, entries.WithPayload(found));
+            var kept = hasOwner ? Carry(position, found, isNeeded) : new(OutputEntries.Blank(found.Entry), Array.Empty<byte>());
+            Append(position, eventsBefore, kept);
             _shares.Charge(limited, _bytes - before);
             return position + 1;
         }
@@ -129,6 +130,17 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
         var run = _run ?? (position, eventsBefore, found);
         _run = run with { Entry = run.Entry with { Skipped = skipped } };
         return skipped.Last + 1;
+    }
+
+    /// <summary>Returns what is stored of an entry. Only in a batch is it certain which bytes an erasure concerns.</summary>
+    private OutputEntry Carry(ulong position, in OutputEntry found, bool isNeeded)
+    {
+        var head = found.Entry.Head;
+        if (head.Kind == OutputItemKind.Batch) return outputs.Entries.WithPayload(found);
+        if (position > outputs.Entries.ReadRedactions()!.LastAgreedAt(head.Tenant)) return found;
+        var blank = OutputEntries.Blank(found.Entry);
+        var entry = isNeeded ? found.Entry : blank with { Head = blank.Head with { Tenant = head.Tenant } };
+        return new(entry) { MayQuoteErased = true };
     }
 
     private void EndRun()

@@ -22,7 +22,7 @@ public sealed class Feed : AgreedFeed
         Refilled.Unpublish();
         Backlog = ended?.Backlog ?? new(disk, 4 * limitBytes);
         Gateways.Restore(Log.Remembered.Span);
-        _view = new(Log.Index, Head, Events);
+        _view = new(Log.Index, Head, Events, LastRestart);
     }
 
     /// <summary>Gets the signal that readers wait on for more entries.</summary>
@@ -40,7 +40,7 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets the records and batches that this replica skipped and then fetched from its peers.</summary>
     internal RefillStore Refilled { get; }
 
-    /// <summary>Gets the entries that outputs had yet to receive at the last purge.</summary>
+    /// <summary>Gets the entries that the last purge has kept.</summary>
     internal OutputBacklog Backlog { get; }
 
     /// <summary>Gets or sets what is told that a gateway needs a missing position, and returns whether it may still come.</summary>
@@ -79,7 +79,7 @@ public sealed class Feed : AgreedFeed
     /// <inheritdoc />
     protected override void OnHeadMoved()
     {
-        _view = new(Log.Index, Head, Events) { IsWithdrawn = IsWithdrawn };
+        _view = new(Log.Index, Head, Events, LastRestart) { IsWithdrawn = IsWithdrawn };
         Growth.Set(IsWithdrawn ? 0 : Head);
     }
 }
@@ -88,7 +88,8 @@ public sealed class Feed : AgreedFeed
 /// <param name="Index">Finds its records.</param>
 /// <param name="Head">The position of the last entry.</param>
 /// <param name="Events">The number of events up to there.</param>
-internal sealed record FeedView(FeedIndex Index, ulong Head, long Events)
+/// <param name="LastRestart">See <see cref="AgreedFeed.LastRestart"/>.</param>
+internal sealed record FeedView(FeedIndex Index, ulong Head, long Events, (uint Epoch, ulong Position) LastRestart)
 {
     /// <inheritdoc cref="Feed.IsWithdrawn"/>
     public bool IsWithdrawn { get; init; }

@@ -65,6 +65,7 @@ internal sealed class FeedItems(FeedQuestion question, CancellationToken cancel)
         foreach (var stored in reader)
         {
             cancel.ThrowIfCancellationRequested();
+            while (entry.Missing is { } missing && Array.BinarySearch(missing, (ushort)count) >= 0) count++;
             var view = stored with { Cutoff = cutoff };
             if (count++ < skipped || _where?.Holds(view) == false) continue;
             var id = new EventId(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, count - 1);

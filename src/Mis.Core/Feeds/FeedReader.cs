@@ -28,13 +28,15 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
 
     private readonly FeedCursor _cursor = new();
 
-    /// <summary>Gets whether it also reads what the replica skipped and then fetched. Those batches have no place in a journal.</summary>
+    /// <summary>Gets whether it also reads what was fetched or kept by a purge. Those batches have no place in a journal.</summary>
     public bool ReadsFetched { get; init; }
 
     /// <summary>Gets the number of the tenant whose entries it reads; null for those of all tenants.</summary>
     public ushort? Tenant { get; init; } = 0;
 
     private RefillStore? Fetched => ReadsFetched ? feed.Refilled : null;
+
+    private OutputBacklog? Backlog => ReadsFetched ? feed.Backlog : null;
 
     /// <summary>Returns what is at a position and behind it.</summary>
     public async Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel)
@@ -45,16 +47,23 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var (next, isGap, bytes) = (position, default(bool?), 0L);
         for (var i = 0; i < EntriesMax && found.Count < FoundMax && bytes < PartBytesMax && next <= view.Head; i++)
         {
-            var record = Find(view, next, _cursor);
+            var logged = FindLogged(view, next, _cursor);
+            var carried = logged is null ? FindCarried(view, next) : null;
+            var record = logged ?? carried?.Record;
             if (record is null || IsWanted(record[next])) // Others neither begin nor end a gap.
             {
-                if (record is not null && content == OutputContent.Events && !located.ContainsKey(next))
+                if (logged is not null && content == OutputContent.Events && !located.ContainsKey(next))
                     located = await LocateAsync(view, next, cancel);
-                var entry = record is null ? null : TryRead(next, record[next], located.GetValueOrDefault(next));
+                var entry = logged is null ? null : TryRead(next, logged[next], located.GetValueOrDefault(next));
+                entry ??= TryReadCarried(next, carried ?? FindCarried(view, next)); // A purge can delete just the payload.
                 if (isGap == entry is not null) break; // The next part begins here.
                 isGap = entry is null;
                 if (entry is { } one) found.Add(one);
                 bytes += entry?.Bytes ?? 0;
+            }
+            else if (carried is not null)
+            {
+                bytes += carried.Entry.Payload?.Length ?? 0; // It had to be read too.
             }
 
             next = record is null ? NextAbove(view, next) : next + 1;
@@ -74,11 +83,11 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var position = Math.Min(view.Index.FirstSince(since), view.Head + 1);
         if (Fetched?.Find(view.Head) is not null && position >= view.Index.Next) position = view.Head + 1;
 
-        // Fetched entries that are new enough lie directly before that position.
+        // Fetched and carried entries that are new enough lie directly before that position.
         for (var low = 1UL; low < position;)
         {
             var middle = low + ((position - low) / 2);
-            if (Fetched?.Find(middle)?.Entries[0].Head.Time >= since) position = middle;
+            if ((Fetched?.Find(middle) ?? FindCarried(view, middle)?.Record)?.Entries[0].Head.Time >= since) position = middle;
             else low = middle + 1;
         }
 
@@ -92,13 +101,25 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         return position > view.Head ? view.Events : position == 1 ? 0 : Find(view, position, new())?.CountEvents(position);
     }
 
+    private static FoundEntry OfData(ulong position, in FeedEntry entry) =>
+        new(position, null, entry.Data) { Time = entry.Head.Time, Tenant = entry.Head.Tenant };
+
     private bool IsWanted(in FeedEntry entry) => entry.IsFor(content) && (Tenant ?? entry.Head.Tenant) == entry.Head.Tenant;
 
     private FeedRecord? Find(FeedView view, ulong position, FeedCursor cursor) =>
+        FindLogged(view, position, cursor) ?? FindCarried(view, position)?.Record;
+
+    private FeedRecord? FindLogged(FeedView view, ulong position, FeedCursor cursor) =>
         Fetched?.Find(position) ?? view.Index.Find(position, cursor);
 
-    private ulong NextAbove(FeedView view, ulong position) =>
-        Math.Min(view.Index.NextAbove(position) ?? view.Head + 1, Fetched?.NextAbove(position) ?? ulong.MaxValue);
+    private CarriedEntry? FindCarried(FeedView view, ulong position) => Backlog?.FindRecent(position, view.LastRestart);
+
+    private ulong NextAbove(FeedView view, ulong position)
+    {
+        var logged = view.Index.NextAbove(position) ?? view.Head + 1;
+        ulong?[] candidates = [logged, Fetched?.NextAbove(position), Backlog?.NextRecentAbove(position)];
+        return candidates.Min()!.Value;
+    }
 
     /// <summary>Locates the batches from a position on with one request to the host.</summary>
     private async Task<Dictionary<ulong, StoredBatch?>> LocateAsync(FeedView view, ulong first, CancellationToken cancel)
@@ -107,7 +128,7 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var (positions, batches, bytes) = (new List<ulong>(), new List<(StreamIncarnation, ulong)>(), 0L);
         for (var at = first; at <= view.Head && at < first + EntriesMax && batches.Count < FoundMax && bytes < UnpackedBytesMax; at++)
         {
-            if (Find(view, at, ahead) is not { } record) break;
+            if (FindLogged(view, at, ahead) is not { } record) break;
             if (!IsWanted(record[at])) continue;
             positions.Add(at);
             batches.Add((record[at].Head.Source, record[at].Head.Seq));
@@ -119,20 +140,30 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
 
     private FoundEntry? TryRead(ulong position, in FeedEntry entry, StoredBatch? stored)
     {
-        if (content != OutputContent.Events)
-            return new(position, null, entry.Data) { Time = entry.Head.Time, Tenant = entry.Head.Tenant };
+        if (content != OutputContent.Events) return OfData(position, entry);
         var place = default(JournalPlace);
         if ((stored?.Read(out place)?.Payload ?? Fetched?.ReadPayload(entry.Head.Source, entry.Head.Seq)) is not { } payload) return null;
+        return OfBatch(position, entry, payload, entry.Head.UnpackedLength) with { Place = place };
+    }
 
+    private FoundEntry? TryReadCarried(ulong position, CarriedEntry? carried)
+    {
+        if (carried?.Entry is not { MayQuoteErased: false } found) return null;
+        if (content != OutputContent.Events) return OfData(position, found.Entry);
+        if (found.Payload is not { } payload) return null;
+        var length = found.Missing is null ? found.Entry.Head.UnpackedLength : payload.Length;
+        return OfBatch(position, found.Entry, payload, length) with { Missing = found.Missing };
+    }
+
+    private FoundEntry OfBatch(ulong position, in FeedEntry entry, ReadOnlyMemory<byte> payload, int length)
+    {
         // A batch that was ordered before its encoding's level has no events in the feed, and must stay unreadable after an upgrade.
-        var length = entry.Head.UnpackedLength;
         if (entry.Events == 0 && PackedBatch.IsColumnar(payload.Span, length)) length = 0;
         var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(payload, length));
         return new(position, batch, default)
         {
             Time = entry.Head.Time,
             DeadlineMilliseconds = entry.Head.DeadlineMilliseconds,
-            Place = place,
             Tenant = entry.Head.Tenant,
         };
     }

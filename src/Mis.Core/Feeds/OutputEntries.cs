@@ -18,6 +18,13 @@ internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte
 {
     /// <summary>Gets the run of the backlog that it stands for; null for a real entry.</summary>
     public SkippedRun? Skipped { get; init; }
+
+    /// <summary>Gets whether it is no batch, and was carried from before an erasure of its tenant.</summary>
+    /// <remarks>It has its data only if a lagging output needed it. For the tenant's other readers, it is a gap.</remarks>
+    public bool MayQuoteErased { get; init; }
+
+    /// <summary>Gets whether it has lost its data for that reason.</summary>
+    public bool IsEmptied => MayQuoteErased && Entry.Data.IsEmpty;
 }
 
 /// <summary>Reads the entries for outputs from the backlog or the feed, without what is erased (F11).</summary>
@@ -51,7 +58,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
     public OutputEntry? Find(ulong position, FeedCursor cursor)
     {
         if (FindStored(position, cursor) is not { } stored || ReadRedactions() is not { } erased) return null;
-        if (position > erased.LastAgreedAt(stored.Entry.Head.Tenant)) return stored;
+        if (position > erased.LastAgreedAt(stored.Entry.Head.Tenant) || stored.IsEmptied) return stored;
         return stored.Entry.Head.Kind switch
         {
             OutputItemKind.Batch => EraseFromBatch(stored, erased.At(position)),

@@ -131,7 +131,8 @@ public sealed class OutputProtocol : IProtocol
         }
 
         RequestSelections();
-        if (_feed.Backlog.Last > 0 && FindLastUnneeded() >= _feed.Backlog.Last) _feed.Backlog.Clear();
+        if (_feed.Backlog.Last is > 0 and var last && _feed.Head >= last + RecentEntries.MaxEntries && FindLastUnneeded() >= last)
+            _feed.Backlog.Clear();
         if (_noteAt is not { } due || now.Now < due) return;
         _noteAt = null;
         _feed.Log.Note();
@@ -141,8 +142,9 @@ public sealed class OutputProtocol : IProtocol
     public void AddTo(Telemetry.MemoryBound bound)
     {
         ArgumentNullException.ThrowIfNull(bound);
-        if (_kernel.Parts.Domain.Has(Feature.Erasure))
-            bound.Add("index of the outputs' backlog, with a copy", OutputBacklog.MaxEntries, OutputBacklog.IndexBytes);
+        if (!_kernel.Parts.Domain.Has(Feature.Erasure)) return;
+        const int Carried = OutputBacklog.MaxEntries + RecentEntries.MaxEntries;
+        bound.Add("index of the outputs' backlog, with a copy", Carried, OutputBacklog.IndexBytes);
     }
 
     /// <summary>Returns a broker, or one of some outputs, that has not acknowledged a position; null if all have.</summary>

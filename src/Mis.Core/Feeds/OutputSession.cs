@@ -212,8 +212,12 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private OutputEntry? Find(ulong position, FeedCursor cursor)
     {
         var found = _entries.Find(position, cursor);
+        if (found is { IsEmptied: true, Entry: var emptied }) return Misses(emptied) ? null : new(OutputEntries.Blank(emptied));
         return found?.Skipped is { } run && !Definition.IsOfBroker && !run.Readers.Contains(Reader) ? null : found;
     }
+
+    private bool Misses(in FeedEntry emptied) =>
+        emptied.Head.Tenant == Definition.Tenant.Number && Definition.Content is not (OutputContent.Events or OutputContent.Gaps);
 
     private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)
     {
@@ -268,6 +272,9 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// </remarks>
     private ulong LowAbove(ulong position)
     {
+        // Emptied entries alternate with those of other tenants, and are reported as one gap.
+        if (_entries.Find(position, new()) is { IsEmptied: true } found && Misses(found.Entry))
+            position = Math.Min(_feed.Backlog.FindLastEmptied(Definition.Tenant.Number), _feed.Head);
         var (gone, here) = (position, _feed.Head + 1);
         while (here - gone > 1)
         {

@@ -1,15 +1,17 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Ledger;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 
-/// <summary>What a lagging output gets after a purge (F11). Each of its batches follows 20 entries of another tenant.</summary>
+/// <summary>What outputs and other readers get after a purge (F11). Each batch follows 20 entries of another tenant.</summary>
 public sealed class BacklogTests
 {
     private const int Others = 20;
@@ -59,7 +61,7 @@ public sealed class BacklogTests
     [Fact]
     public void What_was_skipped_is_a_gap_for_a_later_output()
     {
-        Order(1);
+        Order(3);
         Assert.Null(Purge(NewCopy()));
         Define(Siem + "  - {name: late, gateway: gateway1, from: beginning, to: {kind: file}}\n");
         Assert.Null(Purge(NewCopy()));
@@ -87,9 +89,8 @@ public sealed class BacklogTests
     {
         var (dead, other) = (DefineFor(Acme), DefineFor(Beta));
         Order(10);
-        _feed.BeginCut(1);
-        _feed.Add(new PastDecision(1, default, default, "bob", "domain", 2, ["changed"]), tenant: Beta);
-        _feed.EndCut();
+        var ofBeta = Decide(Beta, "changed");
+        Order(1); // So it is not among the newest.
         Session.OnAck(new(Session.Key, 1, _feed.Head, 0, 0, ""), default);
         var (ofDead, ofOther) = (DigestsOf(dead), DigestsOf(other));
 
@@ -100,7 +101,7 @@ public sealed class BacklogTests
         Assert.Null(Purge(copy));
 
         Assert.Equal(ofOther, DigestsOf(other));
-        Assert.Null(_feed.Backlog.Find(_feed.Head, default)!.Entry.Skipped);
+        Assert.Null(_feed.Backlog.Find(ofBeta, default)!.Entry.Skipped);
         var kept = DigestsOf(dead);
         Assert.InRange(kept.Length, 2 * Others, ofDead.Length - Others);
         Assert.Equal(ofDead[..kept.Length], kept);
@@ -126,13 +127,114 @@ public sealed class BacklogTests
         }
     }
 
+    [Fact]
+    public async Task Readers_keep_the_newest_entries_within_the_same_bound_after_each_purge()
+    {
+        Define("outputs: []\n");
+        for (var round = 0; round < 6; round++)
+        {
+            Order(3, others: 1);
+            Assert.Null(Purge(NewCopy()));
+            var reader = ReaderOf(OutputContent.Events, tenant: 0);
+            var (first, mayLack) = reader.FindTime(1);
+            var kept = (await reader.ReadAsync(first, default)).Entries;
+
+            Assert.InRange(kept.Count, 2, 3);
+            Assert.Equal(_ordered.Values.TakeLast(kept.Count), kept.Select(one => one.Batch!.Batch.Bytes.ToArray()));
+            Assert.Equal(first > 1, mayLack);
+            var oldest = await reader.ReadAsync(1, default);
+            Assert.Equal(mayLack ? (true, first) : (false, _feed.Head + 1), (oldest.IsGap, oldest.Next));
+            Assert.Equal(_ordered.Count - 1, reader.CountEvents(_feed.Head));
+        }
+
+        Assert.InRange(BytesOfBacklog(), 1, LimitBytes / 2);
+        Assert.True((await ReaderOf(OutputContent.Events, tenant: 0, isClient: false).ReadAsync(_feed.Head, default)).IsGap);
+    }
+
+    [Fact]
+    public async Task Only_the_erasing_tenant_loses_its_other_entries_and_a_new_output_gets_the_rest()
+    {
+        Define("outputs: []\n");
+        Order(1, others: 2);
+        var ofBeta = Decide(Beta, "stays");
+        var quote = Decide(Acme, "zqxjkvwb");
+        var erased = Redactions.Empty.With([new(1, "", []) { Tenant = Acme.Number, AgreedAt = quote, Leaf = 1 }]);
+        _outputs.Entries.ReadRedactions = () => erased;
+        var later = Decide(Acme, "later");
+
+        for (var round = 0; round < 2; round++)
+        {
+            Assert.Null(Purge(NewCopy()));
+            Assert.True(_feed.Backlog.Find(quote, default)!.Entry.Entry.Data.IsEmpty);
+            var other = await ReaderOf(OutputContent.Changes, Beta.Number).ReadAsync(1, default);
+            Assert.Equal(ofBeta, Assert.Single(other.Entries).Position);
+            var own = ReaderOf(OutputContent.Changes, Acme.Number);
+            Assert.True(await own.ReadAsync(1, default) is { IsGap: true, Next: var next } && next == later);
+            Assert.Single((await own.ReadAsync(later, default)).Entries);
+        }
+
+        const string Changes = "outputs:\n  - {name: log, gateway: gateway1, send: changes, from: beginning, to: {kind: file}}\n";
+        var digests = DigestsOf(DefineFor(Beta, Changes));
+        Assert.Equal((int)_feed.Head, digests.Length);
+        Assert.Single(digests, digest => digest != default);
+        DefineFor(Acme, Changes).SendDigests(1, _feed.Head);
+        Assert.True(OutputFrames.TryReadPosition(Frames.BodyOf(Assert.Single(_links.Take()).Frame), out _, out var low));
+        Assert.Equal(later, low);
+        Assert.Equal(quote, new OutputBacklog(_disk, LimitBytes).FindLastEmptied(Acme.Number));
+    }
+
+    [Fact]
+    public async Task A_removed_tenant_leaves_nothing_and_no_gap_for_others()
+    {
+        var removed = Decide(new(3, "gone"), "zqxjkvwb");
+        Order(1, others: 0);
+        Assert.Null(Purge(NewCopy()));
+
+        Assert.True(_feed.Backlog.Find(removed, default)!.Entry.Entry.Data.IsEmpty);
+        Assert.Single((await ReaderOf(OutputContent.Events, tenant: 0).ReadAsync(1, default)).Entries);
+    }
+
+    [Fact]
+    public void The_newest_entries_are_deleted_once_the_feed_has_as_many_again()
+    {
+        Define("outputs: []\n");
+        Order(1, others: 0);
+        Assert.Null(Purge(NewCopy()));
+        for (var i = 1; i < RecentEntries.MaxEntries; i++) Decide(Acme, "changed");
+        _outputs.EndTurn(default);
+        Assert.Equal(1UL, _feed.Backlog.Last);
+
+        Order(1, others: 0);
+        _outputs.EndTurn(default);
+        Assert.Equal(0UL, _feed.Backlog.Last);
+    }
+
+    private long BytesOfBacklog() =>
+        _disk.Files.Where(name => name.StartsWith("backlog", StringComparison.Ordinal)).Sum(_disk.LengthOf);
+
+    /// <summary>Returns a reader that finds nothing in the journal.</summary>
+    private FeedReader ReaderOf(OutputContent content, ushort tenant, bool isClient = true) =>
+        new(_feed, content, _ => FakeReplica.Stream, (batches, _) => Task.FromResult(new StoredBatch?[batches.Count]))
+        {
+            ReadsFetched = isClient,
+            Tenant = tenant,
+        };
+
+    private ulong Decide(DomainTenant tenant, string change)
+    {
+        _feed.BeginCut(1);
+        _feed.Add(new PastDecision(1, default, default, "bob", "domain", 2, [change]), tenant: tenant);
+        _feed.EndCut();
+        return _feed.Head;
+    }
+
     private void CheckContents(OutputBacklog backlog, ulong first, ulong last)
     {
         for (var position = first; position <= last; position++)
         {
             var entry = Assert.IsType<CarriedEntry>(backlog.Find(position, default)).Entry;
-            Assert.Equal(_ordered.GetValueOrDefault(position, []), entry.Payload?.ToArray());
-            Assert.Equal(_ordered.ContainsKey(position), entry.Skipped is null);
+            Assert.Equal(_ordered.GetValueOrDefault(position, []), entry.Payload.GetValueOrDefault().ToArray());
+            if (position + Others <= _purged) Assert.Equal(_ordered.ContainsKey(position), entry.Skipped is null);
         }
     }
 
@@ -142,22 +244,22 @@ public sealed class BacklogTests
         _outputs.EndTurn(default);
     }
 
-    private OutputSession DefineFor(DomainTenant tenant)
+    private OutputSession DefineFor(DomainTenant tenant, string outputs = Siem)
     {
         var store = new TenantOutputs(_kernel.Parts.Domain.ViewOf(tenant), _feed, null!);
-        store.Replace(OutputList.Parse("outputs", Siem, new())!, 1);
+        store.Replace(OutputList.Parse("outputs", outputs, new())!, 1);
         IOutputStore[] stores = [.. _feed.OutputsOfTenants(), store];
         _feed.OutputsOfTenants = () => stores;
         _outputs.EndTurn(default);
         return _outputs.Sessions.Last();
     }
 
-    private void Order(int batches)
+    private void Order(int batches, int others = Others)
     {
         for (var i = 0; i < batches; i++)
         {
             _feed.BeginCut(1);
-            for (var other = 0; other < Others; other++)
+            for (var other = 0; other < others; other++)
                 _feed.Add(new PastDecision(1, default, default, "ann", "domain", 2, ["changed"]), tenant: Acme);
             var position = _feed.Position + 1;
             var batch = _ordered[position] = FakeReplica.Logins((long)position, 1, message: new('x', 500));
@@ -183,6 +285,7 @@ public sealed class BacklogTests
 
         if (waiting is not null) return waiting;
         _feed.Purge(_feed.Log.CloseFile(), _feed.Head);
+        _disk.Sync(0);
         _purged = _feed.Head;
         return null;
     }
