@@ -852,6 +852,13 @@ paths:
       summary: List the history that this core lacks
       description: Leaves out what has been written off. Returns 404 if the core keeps no archive.
       parameters:
+      - name: tenants
+        in: query
+        required: false
+        description: With `own`, the provider gets those of the tenant default alone, not those of all.
+        schema:
+          type: string
+          enum: [own]
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -861,6 +868,8 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/LossesResponse'
+        "400":
+          $ref: '#/components/responses/Error'
         "403":
           $ref: '#/components/responses/Error'
         "404":
@@ -1677,6 +1686,7 @@ paths:
           type: string
           maxLength: 64
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1696,6 +1706,7 @@ paths:
       summary: Get the usage and health of resilient storage
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1720,6 +1731,7 @@ paths:
           type: string
           maxLength: 32
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1772,6 +1784,7 @@ paths:
           type: string
           maxLength: 32
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1934,6 +1947,7 @@ paths:
           type: string
           maxLength: 128
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2805,6 +2819,7 @@ paths:
         2.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -5533,6 +5548,12 @@ components:
         unlisted_events:
           type: integer
           description: How many events a rule has added that its alarm does not list. Absent if none.
+        tenant:
+          type: string
+          description: The tenant whose alarms and events it has. Absent for the default one.
+        is_inherited:
+          type: boolean
+          description: Whether that tenant was removed, so that the provider has taken it over. Absent otherwise.
     EvidenceReport:
       type: object
       description: Two conflicting statements from one node.
@@ -5569,7 +5590,7 @@ components:
           description: How many records have fewer than f + 1 pieces on the other cores, apart from those that are lost.
     EvidenceStatus:
       type: object
-      description: The usage and health of the store.
+      description: The usage of a tenant, and the health of its records. For the provider, the health is that of all records.
       required: [version, limits, used, building, unsafe, lacking, rejected, lost]
       properties:
         version:
@@ -5580,7 +5601,7 @@ components:
           description: The quotas.
         used:
           $ref: '#/components/schemas/EvidenceAmount'
-          description: What all records use.
+          description: What its records use.
         building:
           type: integer
           description: How many records the cores are building.
@@ -5600,6 +5621,9 @@ components:
         lost:
           type: integer
           description: How many of the unsafe records have fewer than f + 1 pieces left.
+        of_tenants:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: What the records of all other tenants use. Only the provider gets it, and only if there are any.
     ExceptionField:
       type: object
       description: One field in the key of an exception.
@@ -6248,6 +6272,9 @@ components:
         removed_tenant:
           type: string
           description: The removed tenant whose events it keeps. Absent unless the default tenant has taken it over.
+        earlier_erasures:
+          $ref: '#/components/schemas/UnfinishedErasures'
+          description: The erasures that were under way when it was added, and that continue. Absent if none were.
     ListedAlarm:
       type: object
       description: A revision of an alarm in the list.
@@ -6694,6 +6721,9 @@ components:
           type: string
           format: date-time
           description: The last time.
+        tenant:
+          type: string
+          description: The tenant of the owner. Absent for the default one.
     RemovalResponse:
       type: object
       description: What one core still has of a removed tenant, apart from the ledger.
@@ -7793,6 +7823,19 @@ components:
           items:
             $ref: '#/components/schemas/Topic'
           description: The topics, ordered by name.
+    UnfinishedErasures:
+      type: object
+      description: Erasures that are decided, but not done.
+      required: [entries, events]
+      properties:
+        entries:
+          type: array
+          items:
+            type: integer
+          description: The indexes of their decisions in the ledger.
+        events:
+          type: integer
+          description: The number of their events that the cores have not refused.
     UsageResponse:
       type: object
       description: The files of one core's archive.
