@@ -3,7 +3,6 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Events;
 using static System.FormattableString;
 
