@@ -18,10 +18,11 @@ public sealed class TenantEvidenceTests : IAsyncLifetime
           - {id: kept, version: 1, title: Kept, where: message contains marker, key: [host.name], threshold: 5, keep: 1y}
         """;
 
-    private readonly RestoreRig _rig = new(options => options with { Replicas = 1 });
     private string _alarm = "";
 
-    private LiveDomain It => _rig.It;
+    private RestoreRig Rig { get; } = new(options => options with { Replicas = 1 });
+
+    private LiveDomain It => Rig.It;
 
     public async Task InitializeAsync()
     {
@@ -37,7 +38,7 @@ public sealed class TenantEvidenceTests : IAsyncLifetime
         await It.AwaitAsync($"^{Events}\n", "search", "marker", "--count", "--tenant", "acme");
     }
 
-    public async Task DisposeAsync() => await _rig.DisposeAsync();
+    public async Task DisposeAsync() => await Rig.DisposeAsync();
 
     [Fact]
     public async Task Its_records_have_only_its_events_and_outlast_a_restore_and_its_removal()
@@ -59,12 +60,12 @@ public sealed class TenantEvidenceTests : IAsyncLifetime
         foreach (var path in new[] { EvidenceApi.Get.PathFor(new(record)), EvidenceApi.Piece.PathFor(new(record)) })
             Assert.Equal(HttpStatusCode.NotFound, (await new BackupClient(It.Client).GetAsync("core1", path, default)).Status);
 
-        await It.RunAsync("domain", "backup", _rig.Backup, "--recipient", await _rig.CreateRecipientAsync());
-        await _rig.BackUpNodesAsync();
-        await _rig.LoseAsync(_rig.Nodes);
-        await It.RunAsync("domain", "restore", _rig.Backup, "--identity", _rig.Identity, "--yes");
+        await It.RunAsync("domain", "backup", Rig.Backup, "--recipient", await Rig.CreateRecipientAsync());
+        await Rig.BackUpNodesAsync();
+        await Rig.LoseAsync(Rig.Nodes);
+        await It.RunAsync("domain", "restore", Rig.Backup, "--identity", Rig.Identity, "--yes");
         It.ReadDescription();
-        await It.ReadyAsync(_rig.Nodes);
+        await It.ReadyAsync(Rig.Nodes);
         await AsAnnAsync("evidence", "export", record, "--out", It.At("b"));
         Assert.Equal(await File.ReadAllTextAsync(It.At("a/events.jsonl")), await File.ReadAllTextAsync(It.At("b/events.jsonl")));
 
