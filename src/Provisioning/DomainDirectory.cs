@@ -191,6 +191,8 @@ public sealed class DomainDirectory(string path)
         using var exclusive = Lock();
         var epoch = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Epoch ?? 0;
         if (epoch < steps[0].Text.Epoch) return; // An earlier write failed. Skipping its change could lose prepared keys.
+        if (Directory.Exists(Path.Combine(path, "clients"))) // The directory of a single key needs no chain.
+            new KeptChain(path).Add(steps.Where(step => step.Domain.Epoch > epoch).Select(step => step.Text));
         foreach (var step in steps.Where(step => !step.IsRenewal && step.Domain.Epoch > epoch)) Install(step.Text);
         if (steps[^1] is not { IsRenewal: true } last || last.Domain.Epoch <= epoch) return;
         var clients = Path.Combine(path, "clients");

@@ -107,6 +107,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
         if (!backup.State.Fleet.Roster.Agents.IsEmpty)
             session.Show("Enrolled agents cannot verify a restore. Join each with a new token: massif agent invite");
+        if (await StrandedNodes.DescribeAsync(session.Cores, session.Domain, session.DescriptionFile, cancel) is { } advice)
+            session.Say(advice);
         return isWhole;
 
         Task<bool> UploadAsync(LaterDecisions? first) =>

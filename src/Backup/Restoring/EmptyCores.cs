@@ -3,13 +3,14 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Provisioning;
 using static System.FormattableString;
 
 namespace Massif.Backup;
 
 /// <summary>Makes sure that a restore rolls nothing back, and that the cores that stay are in the newest known epoch.</summary>
 /// <param name="session">The domain.</param>
-/// <param name="backup">Has the descriptions that cores from older backups lack.</param>
+/// <param name="backup">Has descriptions that cores from older backups lack. The domain directory has later ones.</param>
 /// <param name="replaced">The nodes that get new keys.</param>
 internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IReadOnlyCollection<string> replaced)
 {
@@ -29,6 +30,7 @@ internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IRead
             {
                 if (points.Where(one => one.Point is null).Select(one => one.Replica).ToList() is [_, ..] silent)
                     session.Say($"WARNING: no response from {string.Join(", ", silent)}. Continue only if the old cores no longer exist.");
+                if (!session.IsDryRun) await SendEarlierAsync([.. points.Select(one => one.Replica).Except(replaced)], cancel);
                 return;
             }
 
@@ -76,13 +78,43 @@ internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IRead
     /// <summary>Returns how many descriptions the core has accepted.</summary>
     private async Task<int> SendChainAsync(string core, uint epoch, CancellationToken cancel)
     {
-        var known = backup.DescriptionsFrom(epoch);
-        if (SignedText.TryParse(await File.ReadAllTextAsync(session.DescriptionFile, cancel), out var own)) known = known.Append(own);
-        var chain = known.Where(one => one.Epoch >= epoch).DistinctBy(one => one.Epoch).TakeWhile((one, i) => one.Epoch == epoch + i)
-            .Take(ChainPage.CountMax).Select(one => Encoding.UTF8.GetString(one.ToFile())).ToList();
-        if (chain.Count == 0) return 0;
+        var chain = (await ReadKnownAsync(epoch, cancel)).TakeWhile((one, i) => one.Epoch == epoch + i).ToList();
+        return chain.Count > 0 && await PostAsync(core, chain, cancel) ? chain.Count : 0;
+    }
+
+    // A core that was given a later domain.yaml, or that joined late, lacks descriptions that older nodes need.
+    private async Task SendEarlierAsync(List<string> cores, CancellationToken cancel)
+    {
+        var current = session.Domain.Epoch;
+        var oldest = current > KeptChain.MaxCount ? current - KeptChain.MaxCount : 1;
+        for (var first = oldest; first < current; first += ChainPage.CountMax)
+        {
+            if (await ReadKnownAsync(first, cancel) is [_, ..] known)
+                await Task.WhenAll(cores.Select(core => PostAsync(core, known, cancel)));
+        }
+    }
+
+    /// <summary>Returns the page that the backup and the domain directory have from an epoch on. It may have gaps.</summary>
+    private async Task<List<SignedText>> ReadKnownAsync(uint first, CancellationToken cancel)
+    {
+        var end = Math.Min(first + ChainPage.CountMax, session.Domain.Epoch);
+        var known = backup.DescriptionsFrom(first).Where(one => one.Epoch < end).ToList();
+        var kept = new KeptChain(session.Home);
+        for (var epoch = first; epoch < end; epoch++)
+        {
+            if (kept.After(epoch) is { } next) known.Add(next);
+        }
+
+        if (SignedText.TryParse(await File.ReadAllTextAsync(session.DescriptionFile, cancel), out var own)) known.Add(own);
+        var page = known.Where(one => one.Epoch >= first && one.Epoch < end);
+        return [.. page.DistinctBy(one => one.Epoch).OrderBy(one => one.Epoch)];
+    }
+
+    private async Task<bool> PostAsync(string core, List<SignedText> descriptions, CancellationToken cancel)
+    {
         using var client = session.Connect();
-        var body = Encoding.UTF8.GetBytes(ApiJson.Write(new ChainResponse(chain)));
-        return (await new BackupClient(client).PostAsync(core, BackupApi.RestoreChain.Path, body, cancel)).Bytes is null ? 0 : chain.Count;
+        var texts = descriptions.ConvertAll(one => Encoding.UTF8.GetString(one.ToFile()));
+        var body = Encoding.UTF8.GetBytes(ApiJson.Write(new ChainResponse(texts)));
+        return (await new BackupClient(client).PostAsync(core, BackupApi.RestoreChain.Path, body, cancel)).Bytes is not null;
     }
 }

@@ -27,13 +27,21 @@ internal sealed class CoreBackup(
         if (!await model.AskAnyTimeAsync(host => host.AwaitsRestore, cancel))
             throw new InvalidDataException("this core has a state, or its domain is running");
         var present = config.Domain;
-        foreach (var next in descriptions)
+        var later = descriptions.Where(one => one.Epoch >= config.Domain.Epoch).ToList();
+        foreach (var next in later)
         {
             present = DescriptionChain.Read(present, next)?.Domain
                 ?? throw new InvalidDataException(FormattableString.Invariant($"no valid description follows epoch {present.Epoch}"));
         }
 
-        if (descriptions.Count > 0) adopt(descriptions);
+        // The core only serves the earlier ones. Each node that reads them verifies them.
+        var files = config.Options.Descriptions;
+        foreach (var earlier in descriptions.Where(one => one.Epoch < config.Domain.Epoch && one.Kind == DecisionKind.Domain))
+        {
+            if (!files.HasAfter(earlier.Epoch)) files.StoreCopy(earlier);
+        }
+
+        if (later.Count > 0) adopt(later);
     }
 
     public async Task BeginAsync(ReadOnlyMemory<byte> state, CancellationToken cancel)

@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Provisioning;
 using Massif.Reb.Protocol;
 
 namespace Massif.Domain.Tests.Following;
@@ -82,6 +83,24 @@ public sealed class DescriptionChainTests : IDisposable
         var text = Sign(DomainEdit.Restart(_known, DomainEdit.Add(_known, replaced), Digest.Of("state"u8), "ann"), ends: 0);
         Assert.False(Follows(Pinned("core1", text), Pinned("core2", text)));
         Assert.True(Follows(Pinned("core2", text), Pinned("core3", text)));
+    }
+
+    [Fact]
+    public void A_domain_directory_keeps_only_the_newest_descriptions_with_their_end_signatures()
+    {
+        var home = Directory.CreateTempSubdirectory("massif-test-");
+        try
+        {
+            var (kept, text) = (new KeptChain(home.FullName), Sign(Next, ends: 3));
+            var chain = Enumerable.Range(1, KeptChain.MaxCount + 2).Select(epoch => text with { Epoch = (uint)epoch }).ToList();
+            kept.Add(chain);
+            Assert.All(chain.Take(2), one => Assert.Null(kept.After(one.Epoch)));
+            Assert.All(chain.Skip(2), one => Assert.Equal(one.ToFile(), kept.After(one.Epoch)?.ToFile()));
+        }
+        finally
+        {
+            home.Delete(recursive: true);
+        }
     }
 
     private static ChainPage Page(string from, SignedText text) => new(TestDomain.Index(from), default, [text]);

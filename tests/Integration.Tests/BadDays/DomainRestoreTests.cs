@@ -146,6 +146,42 @@ public sealed class DomainRestoreTests
         ];
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Restored_nodes_follow_the_epochs_that_began_after_the_backups(bool coreSkipsThem)
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        await BackUpAndChangeAsync(rig);
+        await rig.LoseAsync(rig.Nodes);
+        if (coreSkipsThem) await CopyDescriptionAsync(rig, "core1");
+
+        var (code, output, error) = await rig.It.TryAsync("domain", "restore", rig.Backup, "--yes");
+        Assert.True(code == 0, output + error);
+        Assert.DoesNotContain("domain.yaml", error, StringComparison.Ordinal);
+        rig.It.ReadDescription();
+        await rig.SendAsync("fresh", 10);
+        Assert.All([1u, 2u, 3u], epoch => Assert.True(rig.It["core1"].Descriptions.HasAfter(epoch)));
+    }
+
+    [Fact]
+    public async Task A_restore_without_the_chain_names_the_nodes_that_need_the_description()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        await BackUpAndChangeAsync(rig);
+        await rig.LoseAsync(rig.Nodes);
+        File.Delete(Path.Combine(rig.It.Home, "descriptions", "domain-2.yaml"));
+        await CopyDescriptionAsync(rig, "core1");
+
+        var (code, output, error) = await rig.It.TryAsync("domain", "restore", rig.Backup, "--yes");
+        Assert.True(code == 0, output + error);
+        Assert.Contains("from epoch 1 or earlier. Not connected to the cores: edge1.", error, StringComparison.Ordinal);
+        Assert.Contains($"Copy {Path.Combine(rig.It.Home, "domain.yaml")} ", error, StringComparison.Ordinal);
+        rig.It.ReadDescription();
+        await CopyDescriptionAsync(rig, "edge1");
+        await rig.SendAsync("fresh", 10);
+    }
+
     [Fact]
     [Trait(Tier.Name, Tier.Deep)]
     public async Task Cores_from_old_backups_are_restored_only_with_approval_and_a_surviving_edge_continues()
@@ -200,5 +236,23 @@ public sealed class DomainRestoreTests
         wardens.Start("core1");
         await rig.It.RunAsync(restore);
         await rig.It.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
+    }
+
+    private static async Task CopyDescriptionAsync(RestoreRig rig, string node)
+    {
+        await rig.It.StopHereAsync(node);
+        File.Copy(Path.Combine(rig.It.Home, "domain.yaml"), rig.It[node].DomainFile, overwrite: true);
+        await rig.It.StartHereAsync(node);
+    }
+
+    private static async Task BackUpAndChangeAsync(RestoreRig rig)
+    {
+        await rig.It.StartAllHereAsync();
+        await rig.SendAsync("earlier", 10);
+        await rig.It.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+        await rig.It.ChangeAsync("tenant", "add", "acme");
+        await rig.It.ChangeAsync("domain", "rotate");
+        await rig.It.ChangeAsync("domain", "rotate");
     }
 }

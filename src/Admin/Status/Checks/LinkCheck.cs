@@ -38,7 +38,9 @@ internal sealed class LinkCheck : IDomainCheck
         foreach (var group in ByNode(down))
         {
             findings.Add(Finding.Problem(
-                $"no link: {group}", "check that both are running and that no firewall blocks the port in domain.yaml"));
+                $"no link: {group}",
+                "check that both are running and that no firewall blocks the port in domain.yaml; if a log keeps reporting a "
+                + "different epoch, restart the older node with the current domain.yaml"));
         }
 
         if (down.Length == 0 && hidden.Length < wanted.Length) findings.Add(Finding.Ok($"{wanted.Length - hidden.Length} are up"));
