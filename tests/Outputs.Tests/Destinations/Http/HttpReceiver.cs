@@ -92,6 +92,8 @@ internal sealed class HttpReceiver : IAsyncDisposable
         if (context.Response.HasStarted) return;
         context.Response.StatusCode = reply.Status;
         if (reply.RetryAfter is { } pause) context.Response.Headers.RetryAfter = pause;
-        await context.Response.WriteAsync(reply.Body);
+
+        // With the status 204, even an empty write throws, and Kestrel then closes the connection under the next request.
+        if (reply.Body.Length > 0) await context.Response.WriteAsync(reply.Body);
     }
 }
