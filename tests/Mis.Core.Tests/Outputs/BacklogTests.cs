@@ -133,7 +133,7 @@ public sealed class BacklogTests
         Define("outputs: []\n");
         for (var round = 0; round < 6; round++)
         {
-            Order(3, others: 1);
+            Order(round == 0 ? 3 : 1, others: 1); // With few new entries, the carried ones must count against the bound.
             Assert.Null(Purge(NewCopy()));
             var reader = ReaderOf(OutputContent.Events, tenant: 0);
             var (first, mayLack) = reader.FindTime(1);
@@ -293,6 +293,8 @@ public sealed class BacklogTests
     private Digest[] DigestsOf(OutputSession session)
     {
         session.SendDigests(1, _feed.Head);
-        return [.. OutputFrames.ReadDigests(Frames.BodyOf(Assert.Single(_links.Take()).Frame), out _, out _)!];
+        var digests = OutputFrames.ReadDigests(Frames.BodyOf(Assert.Single(_links.Take()).Frame), out _, out _);
+        Assert.NotNull(digests);
+        return [.. digests];
     }
 }
