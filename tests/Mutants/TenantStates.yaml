@@ -73,10 +73,7 @@
     - file: src/Replicated/AgreedTenants.cs
       find: 'tenant.IsInCut = isInCut;'
       replace: ''
-  scenario: Tenants
-  replicas: 4
-  violates: [EqualState, EqualFeed, AsIfAlone, Progress]
-  seed: 1
+  test: TenantRestoreTests.A_cut_that_continues_from_a_checkpoint_ends_in_its_tenants_too
 
 - name: A new tenant has the rules of the local file
   patches:

@@ -35,6 +35,9 @@ internal sealed class DetectionRig
     /// <summary>Gets or sets the raw line of the events that are sent.</summary>
     public byte[] Line { get; set; } = [.. "a line"u8];
 
+    /// <summary>Gets or sets whether each cut is interrupted before its end, and continues from a checkpoint.</summary>
+    public bool RestoresWithinCuts { get; set; }
+
     public TestState Test { get; private set; } = null!;
 
     public ReplicatedState State => Test.State;
@@ -122,6 +125,7 @@ internal sealed class DetectionRig
     {
         _applications.BeginCut(Time += after);
         content();
+        if (RestoresWithinCuts) NextEpoch(Domain);
         _applications.EndCut();
     }
 }
