@@ -28,7 +28,7 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     private long _firstFile, _bytes, _receivedBytes, _ticket;
     private ulong _next;
 
-    /// <summary>Gets what lists the tenants whose erasures wait for the purge.</summary>
+    /// <summary>Gets the function that lists the tenants whose erasures wait for the purge.</summary>
     public Func<IReadOnlyList<ushort>> ListErasing { get; init; } = static () => [];
 
     private OutputBacklog Backlog => feed.Backlog;

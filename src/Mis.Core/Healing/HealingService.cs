@@ -62,7 +62,7 @@ internal sealed partial class HealingService(
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
     public PreviousInstance? Previous { get; init; }
 
-    /// <summary>Gets what learns the withheld events before any gap is filled; null below feature level 4.</summary>
+    /// <summary>Gets the source of the withheld events, asked before any gap is filled; null below feature level 4.</summary>
     public PeerWithholding? Withholding { get; init; }
 
     /// <inheritdoc cref="SealCheck.HistoryFile"/>

@@ -20,7 +20,7 @@ internal sealed class EvidenceUsage(
 
     public static EvidenceUsage None { get; } = new(ImmutableDictionary<(string?, string), (int, long, long)>.Empty);
 
-    /// <summary>Gets what the records of all tenants use.</summary>
+    /// <summary>Gets the space that the records of all tenants use.</summary>
     public EvidenceAmount Total => scopes.Where(one => one.Key.Scope == Store).Aggregate(
         new EvidenceAmount(0, 0), (sum, one) => new(sum.Records + one.Value.Records, sum.Bytes + one.Value.Bytes));
 

@@ -33,7 +33,7 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     private ulong _lastRegular;
     private (ulong Height, Instant Since) _rest; // Where the order stood when a peer asked, and since when that counts as rest.
 
-    /// <summary>Gets what takes the place of the applications in a bare start.</summary>
+    /// <summary>Gets the marker that replaces the applications in a bare start.</summary>
     public static ReadOnlySpan<byte> NoApplications => "deleted"u8;
 
     public CheckpointStore Store => store;
