@@ -37,6 +37,7 @@ public sealed class ContainerTests(Packages packages) : IDisposable
 
     /// <summary>The tarball stands in for the first stage of the Dockerfile, which has the same contents.</summary>
     [ToolFact("podman", asRoot: true, also: "docker-compose")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_compose_guide_delivers_a_line_to_the_file_of_the_gateway()
     {
         var page = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "docs", "operate", "containers.md"));

@@ -25,6 +25,7 @@ public sealed class SystemdTests(Packages packages)
         """;
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_installation_guide_works_through_a_reboot_an_upgrade_and_a_removal()
     {
         await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());

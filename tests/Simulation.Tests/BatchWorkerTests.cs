@@ -21,6 +21,7 @@ public sealed class BatchWorkerTests
     [Theory]
     [InlineData("Lines")]
     [InlineData("CommandsInEpochs")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Late_and_lost_results_of_an_edges_packers_lose_no_line(string name)
     {
         var draw = Scenario.Find(name)!.Draw!;

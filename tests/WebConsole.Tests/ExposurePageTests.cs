@@ -11,6 +11,7 @@ namespace Massif.WebConsole.Tests;
 public sealed class ExposurePageTests() : AlarmPages((600, "10.0.0.1"))
 {
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Paths_fixes_and_next_steps_appear_but_not_for_a_restricted_user()
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/exposure");

@@ -12,6 +12,7 @@ namespace Massif.WebConsole.Tests;
 public sealed class ProcessPageTests() : AlarmPages()
 {
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_prediction_is_listed_and_its_open_page_shows_the_withdrawal()
     {
         var text = ShippedRules.Files.Single(file => file.Name == "processes.yaml").Text

@@ -73,6 +73,7 @@ public sealed class ColdErasureTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_locked_object_is_named_with_its_date_also_after_a_restart_and_is_deleted_then()
     {
         var old = Offload(_one).Single(entry => entry.First <= 25 && entry.Last >= 25 && entry.Channel.Length == 0);

@@ -57,6 +57,7 @@ public sealed class DistinctSliceTests
     [Theory]
     [InlineData(30)]
     [InlineData(55)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Only_the_abridging_pass_has_a_part_for_fifty_large_groups(int batches)
     {
         using var archive = new TestArchive(3);

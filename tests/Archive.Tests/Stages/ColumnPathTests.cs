@@ -62,6 +62,7 @@ public sealed class ColumnPathTests(VariedArchives archives) : IClassFixture<Var
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Fields_have_the_same_counts_and_samples()
     {
         var random = new Random(2);

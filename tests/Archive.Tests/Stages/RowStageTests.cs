@@ -178,6 +178,7 @@ public sealed class RowStageTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Running_lists_that_would_take_too_long_are_an_error()
     {
         var events = Batches(Enumerable.Range(0, 21_000).Select(i => $"id={i % 1_000}"));

@@ -50,6 +50,7 @@ public sealed class StageLimitTests
     [InlineData("top 1 pad by n")]
     [InlineData("eval k = n % 700 | dedup k")]
     [InlineData("sort pad | head 1500")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_memory_limit_is_reached_at_the_same_byte_in_any_order(string stages)
     {
         var (tooLittle, enough) = (100_000L, 10_000_000L);

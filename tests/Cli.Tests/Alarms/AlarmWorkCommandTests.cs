@@ -72,6 +72,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Many_alarms_are_closed_by_one_command_and_too_many_are_not()
     {
         var (first, second) = await TwoAlarmsAsync();

@@ -9,6 +9,7 @@ public sealed class DomainCommandTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Init_makes_a_domain_whose_every_node_could_start()
     {
         var home = _directory["domain"];

@@ -12,6 +12,7 @@ public sealed class LargeRuleSetTests : OperatorCommands
     private FakeOrder _order = null!;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public Task A_large_set_is_deployed_edited_and_rolled_back() => UseAsync(GeneratedRules.File(800, 1_984), 800);
 
     [Fact]

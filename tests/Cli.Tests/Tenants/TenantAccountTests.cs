@@ -19,6 +19,7 @@ public sealed class TenantAccountTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Two_tenants_have_an_ann_and_each_account_ends_with_its_user_or_tenant()
     {
         await It.ChangeAsync("tenant", "add", "acme", "beta");
@@ -60,6 +61,7 @@ public sealed class TenantAccountTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_user_cannot_approve_her_own_proposal_on_the_other_console()
     {
         await It.ChangeAsync("tenant", "add", "acme");

@@ -10,6 +10,7 @@ namespace Massif.Cli.Tests.Tenants;
 public sealed class TenantBrowserTests(MarkedDomain domain)
 {
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_provider_works_one_queue_and_each_tab_stays_in_its_tenant()
     {
         await using var console = await TestConsole.StartPersonalAsync(domain.HomeOf(domain.Provider.Admin));

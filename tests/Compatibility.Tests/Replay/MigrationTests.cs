@@ -37,7 +37,7 @@ public sealed partial class MigrationTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.FastAndDeep)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_state_of_level_3_is_not_migrated_again()
     {
         var logs = LogsOf(["0.3.0"]).Where(log => Tier.IsDeep || new FileInfo(Corpus.PathOf(log)).Length <= MaxShortLogBytes);

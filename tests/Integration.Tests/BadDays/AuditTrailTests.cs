@@ -15,6 +15,7 @@ public sealed class AuditTrailTests
     private const string Password = "correct horse battery", Where = "source.ip == 203.0.113.9";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Each_action_of_a_session_is_recorded_once_with_its_user_across_an_epoch_change()
     {
         await using var it = new LiveDomain();

@@ -8,6 +8,7 @@ namespace Massif.Integration.Tests.Cold;
 public sealed class ColdLossTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_lost_object_fails_status_and_check_until_it_is_written_off_and_is_found_again_when_it_is_back()
     {
         await using var rig = new RestoreRig(options => options, Configure);

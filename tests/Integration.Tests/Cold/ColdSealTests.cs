@@ -7,6 +7,7 @@ namespace Massif.Integration.Tests.Cold;
 public sealed class ColdSealTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_event_is_provable_when_its_segment_and_its_seal_are_cold_also_after_a_restore()
     {
         await using var rig = new RestoreRig(options => options, Configure);

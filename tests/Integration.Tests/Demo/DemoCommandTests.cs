@@ -71,6 +71,7 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_scenes_show_an_attack_path_a_response_and_a_prediction()
     {
         var result = await RunAsync("--no-faults", "--rate", "100000");

@@ -7,6 +7,7 @@ namespace Massif.Integration.Tests.Erasures;
 public sealed class ErasedFeedTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Another_tenant_keeps_its_feed_and_the_erasing_one_its_other_events()
     {
         await using var it = new LiveDomain();

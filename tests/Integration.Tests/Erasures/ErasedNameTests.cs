@@ -33,6 +33,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Nothing_has_the_name_once_the_erasure_is_done()
     {
         await It.AddAcmeAsync();

@@ -16,7 +16,7 @@ public sealed class RepeatedErasureTests
     private static readonly string[] Lost = ["core1", "core2", "core3"];
 
     [Fact]
-    [Trait(Tier.Name, Tier.System)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restore_hides_a_tenants_erased_events_while_their_erasure_waits_for_approval()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });

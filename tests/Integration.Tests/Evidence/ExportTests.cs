@@ -34,6 +34,7 @@ public sealed class ExportTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [ToolFact("openssl", also: "age")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_kept_incident_is_exported_backed_up_and_rebuilt_with_one_core_stopped()
     {
         await It.ArchivedAsync("bystander", 1);

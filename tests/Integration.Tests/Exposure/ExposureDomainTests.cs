@@ -18,6 +18,7 @@ public sealed class ExposureDomainTests
         """;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task One_scan_gives_paths_that_logins_extend_and_the_watch_reports_once()
     {
         await using var it = new LiveDomain();

@@ -9,6 +9,7 @@ public sealed class DivergedCoreTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_repaired_core_has_the_true_archive_feed_and_ledger(bool restarts)
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });

@@ -11,6 +11,7 @@ public sealed class LegalHoldTests
     private const string Evicted = "massif_archive_evicted_events_total";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_that_missed_a_hold_evicts_only_after_it_is_lifted()
     {
         await using var rig = new RestoreRig(options => options);
@@ -37,6 +38,7 @@ public sealed class LegalHoldTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_tenant_whose_hold_fills_its_archive_is_paused_at_a_shared_edge_and_stops_no_removal()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });

@@ -58,6 +58,7 @@ public sealed class ResumingTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Tests_that_left_a_process_behind_run_again()
     {
         _checkout.Tell("A.Tests.leaks");

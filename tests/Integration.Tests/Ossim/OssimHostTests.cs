@@ -52,6 +52,7 @@ public sealed class OssimHostTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task SVu10_A_changed_program_parser_file_or_preloaded_library_does_not_start()
     {
         await AddWardenAsync();

@@ -53,6 +53,7 @@ public sealed class TenantColdTierTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_write_off_concerns_only_the_tenant_that_it_names()
     {
         // An erasure drops the journal, from which the core would repair the objects.

@@ -41,6 +41,7 @@ public sealed class TenantEvidenceTests : IAsyncLifetime
     public async Task DisposeAsync() => await Rig.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Its_records_have_only_its_events_and_outlast_a_restore_and_its_removal()
     {
         await Senders.SendAsync(It.Listener("syslog-tcp"), ["<13>1 - web app - - - foreign"]);

@@ -33,6 +33,7 @@ public sealed class TenantHistoryTests : IAsyncLifetime
     public async Task DisposeAsync() => await Rig.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Each_tenant_finds_only_its_events_also_after_a_lost_archive_and_a_restore()
     {
         await RequireApartAsync();

@@ -11,6 +11,7 @@ namespace Massif.Integration.Tests.Tenants;
 public sealed class TenantKeyTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_removed_tenant_cannot_be_read_from_an_old_backup_or_the_cold_store_and_the_others_restore_whole()
     {
         await using var rig = new RestoreRig(options => options);
@@ -99,6 +100,7 @@ public sealed class TenantKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restore_names_a_missing_key_and_a_removal_names_a_key_backup_that_it_cannot_reach()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });

@@ -29,6 +29,7 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_shared_edge_delivers_the_spool_of_a_tenant_that_it_loses_and_starts_again_for_the_others()
     {
         await ApplyAsync(text => text.Replace("- id: edge1\n", "- id: edge1\n    serves: [acme, beta]\n", StringComparison.Ordinal));

@@ -37,6 +37,7 @@ public sealed class MqttClientTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [ToolFact("mosquitto_pub", also: "openssl")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Mosquitto_and_Paho_work_through_faults_of_cores_and_gateways()
     {
         await ClientsUseCertificatesAsync();

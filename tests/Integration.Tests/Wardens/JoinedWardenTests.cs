@@ -7,6 +7,7 @@ namespace Massif.Integration.Tests.Wardens;
 public sealed class JoinedWardenTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_warden_joins_by_token_and_renews_its_core_which_adopts_its_files_while_a_proposal_waits()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0 });

@@ -310,6 +310,7 @@ public sealed class AlarmTriageTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void An_alarm_can_be_closed_however_many_others_are_in_work()
     {
         DoToMany(AlarmVerb.Comment);

@@ -39,6 +39,7 @@ public sealed class ColdAdopterTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_interrupted_adoption_is_completed_by_the_next(bool isSigned)
     {
         var expected = Offload(isSigned, keepsApart: true).Search();
@@ -50,6 +51,7 @@ public sealed class ColdAdopterTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_channel_is_adopted_although_its_setting_was_put_back_only_later()
     {
         var expected = Offload(isSigned: true, keepsApart: true).Search();
@@ -63,6 +65,7 @@ public sealed class ColdAdopterTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_adoption_is_postponed_until_the_end_of_the_gap_is_sealed(bool isSigned)
     {
         Offload(isSigned, keepsApart: false);
@@ -94,6 +97,7 @@ public sealed class ColdAdopterTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task What_has_expired_after_a_hold_is_no_loss_and_hides_no_held_event(bool keepsApart)
     {
         var core = CoreWithHold(keepsApart);
@@ -112,6 +116,7 @@ public sealed class ColdAdopterTests : IDisposable
     [Theory]
     [InlineData(11)]
     [InlineData(37)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_lost_object_within_a_hold_or_the_retention_stays_a_gap(ulong lost)
     {
         var core = CoreWithHold(keepsApart: false);

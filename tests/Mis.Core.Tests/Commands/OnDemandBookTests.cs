@@ -77,6 +77,7 @@ public sealed class OnDemandBookTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Agent_names_from_log_lines_cannot_use_up_the_room_for_blocks()
     {
         for (var i = 0; i <= CommandBook.AutomaticOnDemandMax; i++) React(CommandVerb.Collect, $"web{i}");

@@ -65,6 +65,7 @@ public sealed class ProcessRuleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_flood_of_withdrawals_reopens_nothing()
     {
         Assert.Null(_rig.Order(DecisionKind.Alarms, "operator", $"do: close\nalarms: [{DecisionRig.Alarm}]\ntext: done\n"));

@@ -86,6 +86,7 @@ public sealed class RuleCostTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Exceptions_share_a_limit()
     {
         Assert.Null(Deploy(Plain, Slow));
@@ -100,6 +101,7 @@ public sealed class RuleCostTests
     [Theory]
     [InlineData(FeatureLevels.Level3, true)]
     [InlineData(FeatureLevels.Level4, false)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Rules_above_the_limit_are_not_admitted_and_deployed_ones_can_be_removed(int level, bool isApplied)
     {
         _rig = new(level);

@@ -43,6 +43,7 @@ public sealed class ScanTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_large_host_is_replaced_atomically_across_a_restart()
     {
         Import(Scan(1, First));
@@ -100,6 +101,7 @@ public sealed class ScanTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_inventory_is_bounded()
     {
         var codes = Enumerable.Range(0, 80).Select(i =>

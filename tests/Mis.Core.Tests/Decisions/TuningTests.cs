@@ -201,6 +201,7 @@ public sealed class TuningTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Their_number_is_bounded()
     {
         Deploy(Any, Guess);

@@ -79,6 +79,7 @@ public sealed class MemberJobTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_late_member_beside_a_quick_one_gets_only_trials_that_nobody_waits_for()
     {
         var rig = new PreparationRig(workers: 0, hasMember: true);

@@ -154,6 +154,7 @@ public sealed class RightsTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Packed_rules_are_limited_when_they_are_applied()
     {
         using var rig = new RightsRig(3);

@@ -95,6 +95,7 @@ public sealed class GroupingTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_split_gives_the_old_ID_back_and_lasts()
     {
         _rig.Send(Account("web-2"), Sudo("db-1", "ann"), Sudo("web-2", "ann"));

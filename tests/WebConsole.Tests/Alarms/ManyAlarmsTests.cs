@@ -153,8 +153,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
     }
 
     [ToolFact("chromium")]
-    [Trait(Tier.Name, Tier.System)]
-    [Trait(Tier.Name, Tier.AgainInDeep)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Pages_answer_with_many_alarms_and_a_stream_of_events()
     {
         if (Environment.GetEnvironmentVariable("MASSIF_CONSOLE_ADDRESS") is { } running)

@@ -20,6 +20,7 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
     [InlineData("unlogged", null, 7, "unknown", "on any port from 10.0.8.0/24 to 10.0.0.5")]
     [InlineData("account-taken", null, 7, "at least 1 login.", "no logins from")]
     [InlineData("account-taken", "bob", 1, "unknown", "no successful logins")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_trial_counts_hits_and_names_missing_data(string name, string? subject, int days, string summary, string warning)
     {
         using var cores = new VotingClient(domain.Team.Replicas.Options);

@@ -12,6 +12,7 @@ public sealed class FleetPageTests
     private const string First = "pipeline:\n  - {drop: noise, if: process.name == CRON}\n";
 
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_administrator_retires_one_of_ten_thousand_agents_and_edits_and_rolls_back_a_configuration()
     {
         await using var team = await TestTeam.StartAsync();

@@ -58,6 +58,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     }
 
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_analyst_creates_tests_removes_and_restores_a_large_rule()
     {
         await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules");
@@ -182,6 +183,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     }
 
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_viewer_goes_from_the_matrix_to_a_backtest_and_cannot_edit()
     {
         await using var open = await _team.OpenAsync("bob", PersonRole.Viewer, "/attack");

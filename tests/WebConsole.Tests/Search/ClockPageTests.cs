@@ -8,6 +8,7 @@ namespace Massif.WebConsole.Tests;
 public sealed class ClockPageTests
 {
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_zoom_keeps_the_clock_of_the_chart()
     {
         using var archive = new TestArchive();

@@ -53,6 +53,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
     }
 
     [ToolFact("chromium")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Times_follow_the_chosen_zone_and_links_do_not()
     {
         await using var open = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search?range=6h");

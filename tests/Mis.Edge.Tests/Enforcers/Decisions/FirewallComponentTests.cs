@@ -49,6 +49,7 @@ public sealed class FirewallComponentTests : IDisposable
     }
 
     [ToolFact(Program, asRoot: true)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task It_takes_20_000_addresses()
     {
         await using var machine = await GuardedMachine.CreateAsync();

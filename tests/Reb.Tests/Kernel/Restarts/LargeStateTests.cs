@@ -75,6 +75,7 @@ public sealed class LargeStateTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Shared_state_outlasts_retention()
     {
         Start(FeatureLevels.Level3, 4 * 1024 * 1024);
