@@ -263,6 +263,12 @@ public enum Feature
 
     /// <summary>Administrators can erase events, and the other events of their batches stay provable.</summary>
     Erasure,
+
+    /// <summary>An edge stores the positions of its sources with their events, so that a crash or a restore repeats none.</summary>
+    SourceMarks,
+
+    /// <summary>An output can get its events in the order of their trusted time.</summary>
+    TimeOrderedOutputs,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

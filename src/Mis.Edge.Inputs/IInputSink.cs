@@ -1,5 +1,6 @@
 using System.Net;
 using Massif.Get.Parsers;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs;
 
@@ -128,6 +129,14 @@ public interface IInputSink
     /// <param name="peer">The sender; null if the message did not come from a network.</param>
     /// <param name="known">What the input knows of the message besides; null if everything stands in it.</param>
     ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null);
+
+    /// <summary>Like <see cref="Message"/>, but the message is dropped if its origin has a stored mark at least as high.</summary>
+    /// <param name="input">The number of the input.</param>
+    /// <param name="bytes">As for <see cref="Message"/>.</param>
+    /// <param name="mark">The place of the message in its source. It is stored together with the message.</param>
+    /// <param name="known">As for <see cref="Message"/>.</param>
+    ValueTask MarkedMessage(int input, ReadOnlyMemory<byte> bytes, SourceMark mark, MessageFacts? known = null) =>
+        Message(input, bytes, peer: null, known);
 
     /// <summary>Like <see cref="Durable"/>, for everything that this input has passed to <see cref="Message"/>.</summary>
     /// <param name="input">The number of the input.</param>
