@@ -140,7 +140,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     {
         section.Refuse("gateways", "is only supported on an edge");
         section.Refuse("agents", "is only supported on an edge");
-        var inputs = EdgeOptions.ReadInputs(section, [.. InputKinds.All.Where(kind => kind.Section is not ("gateways" or "agents"))]);
+        section.Refuse("collectors", "is only supported on an edge");
+        var kinds = InputKinds.All.Where(kind => kind.Section is not ("gateways" or "agents" or "collectors"));
+        var inputs = EdgeOptions.ReadInputs(section, [.. kinds]);
         section.End();
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
             section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");

@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Mis.Edge.Settings;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -72,6 +73,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
 
     /// <summary>Gets what returns the edge's configuration in the current epoch; null in an agent.</summary>
     public Func<NodeConfig>? Config { get; init; }
+
+    /// <summary>Gets what creates the input of a collector; null in an agent.</summary>
+    public Func<CollectorOptions, InputContext, IInput>? CreateCollector { get; init; }
 }
 
 /// <summary>One number of an input, shown at <c>/metrics</c> with the label <c>listener</c>.</summary>

@@ -8,6 +8,9 @@ namespace Massif.Mis.Edge.Inputs;
 /// <param name="Place">The file or container in the text, as the label that its events have; null if the text names none.</param>
 public sealed record InputGap(string Text, MessageLabel? Place = null)
 {
+    /// <summary>Gets the action of its event. A collector has others, for a delay and for its end.</summary>
+    public EventWord Action { get; init; } = EventActions.Loss;
+
     /// <summary>Returns the gap in a file.</summary>
     public static InputGap OfFile(string path, string reason) => Of("file", path, reason);
 

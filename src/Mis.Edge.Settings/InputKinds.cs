@@ -23,6 +23,7 @@ public static class InputKinds
         new("forward", Protocol: null, ForwardOptions.Read),
         new("fluent", Protocol: null, ForwardOptions.Read),
         new("kafka", Protocol: null, KafkaOptions.Read),
+        new(CollectorTypes.Section, Protocol: null, CollectorTypes.Read) { CanBeOnDemand = false },
         new("collections", Protocol: null, CollectionOptions.Read) { CanBeOnDemand = false },
         new("gateways", Protocol: null, GatewaysOptions.Read) { CanBeOnDemand = false },
     ];

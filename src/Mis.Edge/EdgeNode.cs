@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Collectors;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.GeoIp;
@@ -94,6 +95,7 @@ public sealed partial class EdgeNode : INode
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
             Commands = _host.Modules.Commands.Host.Demands.Inputs,
             Config = () => _runtime.Config,
+            CreateCollector = CollectorFactories.CreateInput,
             Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
         _agents = new(_host.Modules.Fleet.Link, _host.Modules.Fleet.Inventory, config, () => _runtime.Config.Domain);

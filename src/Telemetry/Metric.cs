@@ -46,6 +46,7 @@ public sealed record Metric(string Name, MetricKind Kind, string Help, params Im
     public static Metric By(string label, string name, IEnumerable<KeyValuePair<string, long>> values) =>
         Of(name, values.Select(v => new MetricSample(v.Value, new MetricLabel(label, v.Key))));
 
-    internal static MetricKind KindOf(string name) =>
+    /// <summary>Returns whether a name is that of a counter or of a gauge.</summary>
+    public static MetricKind KindOf(string name) =>
         name.EndsWith("_total", StringComparison.Ordinal) ? MetricKind.Counter : MetricKind.Gauge;
 }

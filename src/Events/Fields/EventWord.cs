@@ -126,6 +126,15 @@ public static class EventActions
     /// <summary>Gets the word for an agent that has stopped sending heartbeats.</summary>
     public static EventWord AgentDown { get; } = EventWord.Of("agent_down");
 
+    /// <summary>Gets the word for a collector whose rounds keep failing.</summary>
+    public static EventWord CollectorFailed { get; } = EventWord.Of("collector_failed");
+
+    /// <summary>Gets the word for a collector that has not reached the newest record for too long.</summary>
+    public static EventWord CollectorBehind { get; } = EventWord.Of("collector_behind");
+
+    /// <summary>Gets the word for a collector that has caught up after either.</summary>
+    public static EventWord CollectorRecovered { get; } = EventWord.Of("collector_recovered");
+
     /// <summary>Gets the word for settings that were changed.</summary>
     public static EventWord ConfigurationChanged { get; } = EventWord.Of("configuration_changed");
 

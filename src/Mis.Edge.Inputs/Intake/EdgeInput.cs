@@ -55,7 +55,7 @@ public enum EdgeInputKind : byte
 /// <param name="Connection">Number of the connection, unique in this run; 0 if there is none.</param>
 /// <param name="Bytes">The bytes, which the host owns from now on.</param>
 /// <param name="Peer">Address of the sender.</param>
-/// <param name="Subject">Subject of the sender's TLS certificate; null if it has shown none.</param>
+/// <param name="Subject">Subject of the sender's TLS certificate; null if it has shown none. For a gap, the action of its event.</param>
 /// <param name="Known">What the input knows of a <see cref="EdgeInputKind.Message"/> besides its bytes; null if nothing.</param>
 /// <param name="Count">How many messages were lost; for other kinds, the number of the question or message.</param>
 /// <param name="Datagrams">Datagrams that arrived together. The host gets each as an input of its own. Null for all other inputs.</param>
@@ -99,6 +99,6 @@ public readonly record struct EdgeInput(
     {
         ArgumentNullException.ThrowIfNull(gap);
         var known = new MessageFacts { Labels = gap.Place is { } place ? [place] : [] };
-        return new(EdgeInputKind.Gap, InputNumber: input, Bytes: Encoding.UTF8.GetBytes(gap.Text), Known: known);
+        return new(EdgeInputKind.Gap, InputNumber: input, Bytes: Encoding.UTF8.GetBytes(gap.Text), Subject: gap.Action.Text, Known: known);
     }
 }

@@ -72,7 +72,7 @@ internal sealed partial class EdgeInputs : IDisposable
         .SelectMany(one => one.Input.Counters.Select(counter => (Counter: counter, one.Name)))
         .GroupBy(one => one.Counter.Name)
         .Select(group => new Metric(
-            group.Key, MetricKind.Counter, group.First().Counter.Help, [.. group.Select(one => Sample(one.Counter, one.Name))]));
+            group.Key, Metric.KindOf(group.Key), group.First().Counter.Help, [.. group.Select(one => Sample(one.Counter, one.Name))]));
 
     /// <summary>Closes a connection that the host has dropped. Does nothing if it is already closed.</summary>
     public void Close(long connection)

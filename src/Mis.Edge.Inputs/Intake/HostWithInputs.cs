@@ -42,6 +42,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <inheritdoc cref="InputContext.Config" />
     public Func<NodeConfig>? Config { get; init; }
 
+    /// <inheritdoc cref="InputContext.CreateCollector" />
+    public Func<CollectorOptions, InputContext, IInput>? CreateCollector { get; init; }
+
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
@@ -67,7 +70,8 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
         var context = new InputContext(0, _gate, TimeProvider.System) { Logger = logger, Commands = Commands, StateDirectory = directory };
-        (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, context with { Sign = Sign, Config = Config }, holdsTurn)]);
+        var local = context with { Sign = Sign, Config = Config, CreateCollector = CreateCollector };
+        (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, local, holdsTurn)]);
         _gate.Tenants.Inputs = options;
         _inputs[0].Open();
         return _inputs[0].Services(HoldReason is null ? null : _resumed.Task);

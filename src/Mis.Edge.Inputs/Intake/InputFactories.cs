@@ -32,6 +32,7 @@ public static class InputFactories
         IInputFactory custom => custom,
         BeatsOptions beats => new BeatsFactory(beats),
         CollectionOptions collection => new CollectionFactory(collection),
+        CollectorOptions collector => new CollectorFactory(collector),
         ContainersOptions containers => new ContainersFactory(containers),
         FilesOptions files => new FilesFactory(files),
         ForwardOptions forward => new ForwardFactory(forward),

@@ -38,7 +38,7 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
     /// <summary>Counts a gap, and returns the text of its event.</summary>
     public string TakeGap(in EdgeInput gap)
     {
-        Gaps.Add();
+        if (gap.Subject == EventActions.Loss.Text) Gaps.Add();
         return $"listener {options.Name}: {Encoding.UTF8.GetString(gap.Bytes.Span)}";
     }
 

@@ -92,7 +92,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
 
     public void ReportGap(in EdgeInput gap, in ClockReading now)
     {
-        var draft = path.BeginInternal(EventActions.Loss, path.Inputs[gap.InputNumber].TakeGap(gap), now);
+        var draft = path.BeginInternal(EventWord.Of(gap.Subject!), path.Inputs[gap.InputNumber].TakeGap(gap), now);
         foreach (var label in gap.Known!.Labels) draft.AddAttribute(label.Name.Span, label.Value.Span);
         path.Pipeline?.Anonymise(draft);
         path.AddInternal(now, path.Inputs[gap.InputNumber].Options.Tenant);

@@ -12,7 +12,7 @@ public sealed partial class MetricCatalogTests
     // Only projects that run in a node export metrics. The others read them.
     private static readonly string[] Exporters =
     [
-        "Telemetry", "Reb", "Hosting", "Ledger", "Mis.Core", "Replicated", "Outputs", "Broker",
+        "Telemetry", "Reb", "Hosting", "Ledger", "Mis.Core", "Replicated", "Outputs", "Broker", "Mis.Edge.Collectors",
         "Mis.Edge", "Mis.Edge.Agent", "Mis.Edge.Enforcement", "Mis.Edge.Inputs", "Mis.Edge.Processing", "Mis.Edge.Settings",
     ];
 

@@ -1,0 +1,70 @@
+using Massif.Get.Parsers;
+using Massif.Get.Records;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Positions;
+using Massif.Mis.Edge.Settings;
+using Massif.Storage.Marks;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Edge.Collectors;
+
+/// <summary>Passes the records of a collector to the edge, and saves its position only after they are durable.</summary>
+internal sealed partial class CollectorSink(CollectorOptions options, InputContext context) : ICollectorSink
+{
+    private readonly StateFile _file = new(context.StateDirectory);
+    private long _pending;
+    private long _cut;
+    private long _stored;
+
+    public bool IsTrial => false;
+
+    /// <summary>Gets how many records are durable. Thread-safe.</summary>
+    public long Stored => Interlocked.Read(ref _stored);
+
+    public byte[]? ReadPosition()
+    {
+        try
+        {
+            return _file.Read();
+        }
+        catch (IOException failure)
+        {
+            throw new CollectorException(CollectorFailure.Disk, $"cannot read {_file.Path}: {failure.Message}");
+        }
+    }
+
+    public async ValueTask AddAsync(ReadOnlyMemory<byte> record, SourceMark mark, MessageFacts facts, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (record.Length > options.Messages.BytesMax) _cut++;
+        var (text, known) = new SentRecord(record, facts).CutTo(options.Messages.BytesMax);
+        await context.Sink.MarkedMessage(context.Number, text.ToArray(), mark, known);
+        _pending++;
+    }
+
+    public async Task CommitAsync(byte[]? position, CancellationToken cancel)
+    {
+        if (_pending > 0) await context.Sink.MessagesDurable(context.Number).WaitAsync(cancel);
+        if (_cut > 0) ReportGap($"{_cut} records were cut at {options.Messages.BytesMax} bytes, so rules may not see their fields");
+        Interlocked.Add(ref _stored, _pending);
+        (_pending, _cut) = (0, 0);
+        try
+        {
+            if (position is not null) _file.Write(position);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new CollectorException(CollectorFailure.Disk, $"cannot write {_file.Path}: {failure.Message}");
+        }
+    }
+
+    public void ReportGap(string text)
+    {
+        text = CollectorException.Printable(text);
+        LogGap(context.Logger, options.Name, text);
+        context.Gaps.Add(new(text, MessageLabel.Of("collector", options.Name)));
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "collector {Collector}: {Gap}")]
+    private static partial void LogGap(ILogger logger, string collector, string gap);
+}

@@ -1,0 +1,40 @@
+using Massif.Get.Parsers;
+using Massif.Storage.Marks;
+
+namespace Massif.Mis.Edge.Collectors;
+
+/// <summary>Fetches the records of one service. <see cref="CollectorInput"/> decides when, and reports its health.</summary>
+internal interface ICollector : IDisposable
+{
+    /// <summary>Fetches a bounded amount of new records, passes them to the sink, and saves its position there.</summary>
+    /// <returns>Whether it has reached the newest record. If not, the next round begins at once.</returns>
+    /// <exception cref="CollectorException">The round failed. The next one must continue at the saved position.</exception>
+    Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel);
+}
+
+/// <summary>Takes the records of a collector, and keeps its position. One call at a time.</summary>
+internal interface ICollectorSink
+{
+    /// <summary>Gets whether only the first record is wanted and nothing is stored, so the collector must consume nothing.</summary>
+    bool IsTrial { get; }
+
+    /// <summary>Returns the saved position; null if there is none.</summary>
+    /// <exception cref="CollectorException">It cannot be read.</exception>
+    byte[]? ReadPosition();
+
+    /// <summary>Passes one record on, and waits while the edge has no room. A record that is too long is cut and reported.</summary>
+    /// <param name="record">The record, which is copied.</param>
+    /// <param name="mark">Its place in the source, by which the edge drops it if it is already stored.</param>
+    /// <param name="facts">What is known of it besides.</param>
+    /// <param name="cancel">Ends the round.</param>
+    ValueTask AddAsync(ReadOnlyMemory<byte> record, SourceMark mark, MessageFacts facts, CancellationToken cancel);
+
+    /// <summary>Waits until all records so far are durable, and then saves a position.</summary>
+    /// <param name="position">The position; null if the service keeps it.</param>
+    /// <param name="cancel">Ends the round.</param>
+    /// <exception cref="CollectorException">It cannot be written.</exception>
+    Task CommitAsync(byte[]? position, CancellationToken cancel);
+
+    /// <summary>Reports, as a loss event, that records may be missing. The text says which, and why.</summary>
+    void ReportGap(string text);
+}
