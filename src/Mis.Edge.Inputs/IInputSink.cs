@@ -138,6 +138,15 @@ public interface IInputSink
     ValueTask MarkedMessage(int input, ReadOnlyMemory<byte> bytes, SourceMark mark, MessageFacts? known = null) =>
         Message(input, bytes, peer: null, known);
 
+    /// <summary>
+    /// Returns the highest number at which a message of an origin could be dropped; 0 if there is none. With it, an input can check that
+    /// its source still has the contents that were marked.
+    /// </summary>
+    /// <param name="input">The number of the input.</param>
+    /// <param name="origin">The origin.</param>
+    /// <param name="cancel">Ends the wait for the host.</param>
+    Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel) => Task.FromResult(0L);
+
     /// <summary>Like <see cref="Durable"/>, for everything that this input has passed to <see cref="Message"/>.</summary>
     /// <param name="input">The number of the input.</param>
     /// <exception cref="OperationCanceledException">The edge has stopped, and the answer is not known.</exception>

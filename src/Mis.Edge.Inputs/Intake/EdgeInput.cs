@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using Massif.Get.Parsers;
 using Massif.Reb.Kernel;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs;
 
@@ -82,6 +83,9 @@ public readonly record struct EdgeInput(
 
     /// <summary>Gets whether a <see cref="EdgeInputKind.Published"/> may have reached an edge before.</summary>
     public bool IsResent { get; init; }
+
+    /// <summary>Gets the place of a <see cref="EdgeInputKind.Message"/> in its source; not set if its input has no position.</summary>
+    public SourceMark Mark { get; init; }
 
     /// <summary>Gets the buffer of a chunk that is reused after the step; null for none. So hosts copy what they keep of chunks.</summary>
     internal byte[]? LentBuffer { get; init; }

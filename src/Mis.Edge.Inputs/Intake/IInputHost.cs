@@ -33,6 +33,9 @@ internal interface IInputHost
     /// <summary>Processes one input.</summary>
     void Step(in EdgeInput input, in ClockReading now);
 
+    /// <summary>Answers <see cref="IInputSink.StoredNumber"/>. A host that drops marked messages must implement it.</summary>
+    long StoredNumber(int input, UInt128 origin) => 0;
+
     /// <summary>Does what is due by now.</summary>
     void OnDeadline(in ClockReading now);
 

@@ -7,6 +7,7 @@ using Massif.Mis.Edge.Inputs.Gateways;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Inputs;
@@ -71,6 +72,9 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public Task Accepting => _open.Task;
 
     public TenantGates Tenants { get; } = new();
+
+    /// <summary>Gets what answers <see cref="StoredNumber"/> on the host's thread.</summary>
+    public Func<int, UInt128, long> StoredNumberAtHost { get; init; } = (_, _) => 0;
 
     public Task CallAsync(Action action, CancellationToken cancel) => new Call(action).SendAsync(_messages, cancel);
 
@@ -212,11 +216,19 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     }
 
     /// <inheritdoc />
-    public async ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null)
+    public ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null) =>
+        PostWhenOpenAsync(new(EdgeInputKind.Message, default, input, 0, bytes, peer, Known: known));
+
+    /// <inheritdoc />
+    public ValueTask MarkedMessage(int input, ReadOnlyMemory<byte> bytes, SourceMark mark, MessageFacts? known = null) =>
+        PostWhenOpenAsync(new(EdgeInputKind.Message, default, input, 0, bytes, Known: known) { Mark = mark });
+
+    /// <inheritdoc />
+    public async Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel)
     {
-        if (Tenants.OfInput(input) is { IsCompleted: false } pause) await Task.WhenAny(pause, Stopping(input).Task);
-        if (OpenFor(~input) is { IsCompleted: false } open) await Task.WhenAny(open, Stopping(input).Task);
-        await PostInTurnAsync(new(EdgeInputKind.Message, default, input, 0, bytes, peer, Known: known));
+        var number = 0L;
+        await CallAsync(() => number = StoredNumberAtHost(input, origin), cancel);
+        return number;
     }
 
     /// <inheritdoc />
@@ -277,6 +289,14 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     {
         if (input.Kind == EdgeInputKind.Opened) await _openForUrgent.Task; // For a chunk, the reader has already waited in Enter.
         await _streams[InboxOf(input.Connection)].PostAsync(input);
+    }
+
+    private async ValueTask PostWhenOpenAsync(EdgeInput message)
+    {
+        var input = message.InputNumber;
+        if (Tenants.OfInput(input) is { IsCompleted: false } pause) await Task.WhenAny(pause, Stopping(input).Task);
+        if (OpenFor(~input) is { IsCompleted: false } open) await Task.WhenAny(open, Stopping(input).Task);
+        await PostInTurnAsync(message);
     }
 
     private async ValueTask<bool> PostInTurnAsync(EdgeInput message)
