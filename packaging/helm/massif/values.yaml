@@ -43,6 +43,8 @@ defaults:
   volumes: []
   volumeMounts: []
   watchPods: false # Lets an edge's kubernetes input list and watch all pods.
+  # For an AWS role. IRSA needs the annotation eks.amazonaws.com/role-arn, EKS Pod Identity only the name.
+  serviceAccount: {name: "", create: true, annotations: {}}
   secretFiles: [key.pem]
   ports: []
 roles:
@@ -62,7 +64,7 @@ roles:
 
 # What the cores need to reach the cold store.
 cold:
-  credentialsSecret: "" # For a bucket: a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, which become environment variables.
+  credentialsSecret: "" # For a bucket, unless the cores have a role: a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
   volume: {} # For a directory that all cores share, such as {persistentVolumeClaim: {claimName: cold}}.
   path: /cold # Where that volume is mounted.
   keySecret: "" # Only if node.yaml names a key_file: a Secret whose keys become the files in /etc/massif.
@@ -76,6 +78,7 @@ backup:
   directory: main # The backup's directory on that volume.
   recipients: [] # age public keys. Without any, nothing is encrypted, and kept evidence and the cold keys are left out.
   args: [] # Further options, such as [--keep-days, "400"].
+  serviceAccount: {name: "", create: true, annotations: {}} # For a role that may read the cold store.
   timeoutSeconds: 21600 # A run that hangs would suppress all later ones. The next one continues where it was stopped.
   resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
 

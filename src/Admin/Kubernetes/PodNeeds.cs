@@ -56,7 +56,8 @@ internal sealed record PodNeeds(long StorageBytes, IReadOnlyList<string> Paths, 
         if (gibibytes > DefaultVolumeGibibytes(role))
             yield return Invariant($"the size limits add up to {gibibytes} GiB, so set a larger storage in the chart's values");
         foreach (var path in Paths) yield return $"pods do not have {path}, so mount it with the chart's values cold or volumeMounts";
-        if (Credentials) yield return "pods need the credentials of the cold store, so set the chart's value cold.credentialsSecret";
+        if (Credentials)
+            yield return "pods need the credentials of the cold store, so set the chart's value cold.credentialsSecret or serviceAccount";
     }
 
     // As in the chart's values.yaml.

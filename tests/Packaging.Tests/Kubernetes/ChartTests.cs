@@ -45,6 +45,28 @@ public sealed class ChartTests(Packages packages) : IDisposable
 
     [ToolFact("helm")]
     [Trait(Tier.Name, Tier.System)]
+    public async Task Nodes_get_the_service_accounts_of_their_roles() => await RunAsync("""
+        chart=$PWD/packaging/helm/massif
+        cd "$1"
+        cat >own.yaml <<END
+        roles: {core: {serviceAccount: {name: cores, annotations: {eks.amazonaws.com/role-arn: cold}}}}
+        nodes:
+          core1: {role: core, needs: {storageMi: 1, paths: [], credentials: true}}
+          core2: {role: core}
+          edge1: {role: edge, watchPods: true, serviceAccount: {name: existing, create: false}}
+          relay1: {role: relay}
+        backup: {enabled: true, operatorSecret: operator, volume: {emptyDir: {}}, serviceAccount: {name: cores}}
+        END
+        helm template "$chart" -f own.yaml >all
+        [[ $(grep -c 'serviceAccountName: "cores"' all) == 3 && $(grep -c 'serviceAccountName: "default"' all) == 1 ]]
+        [[ $(grep -c '^metadata: {name: "cores".*role-arn":"cold"' all) == 1 && $(grep -c '^metadata: {name: "existing"' all) == 0 ]]
+        grep 'kind: ServiceAccount, name: "existing"' all
+        if helm template "$chart" -f own.yaml --set nodes.core2.serviceAccount.annotations.a=b 2>errors; then exit 1; fi
+        grep 'core2: the service account cores has other annotations' errors
+        """);
+
+    [ToolFact("helm")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task The_usual_values_reach_every_object_and_pod_but_no_selector() => await RunAsync("""
         chart=$PWD/packaging/helm/massif
         cd "$1"

@@ -10,6 +10,7 @@ spec:
   {{- include "massif.restricted" .root | nindent 2 }}
   affinity: {{ toJson $values.defaults.affinity }}
   automountServiceAccountToken: false
+  serviceAccountName: {{ ($values.backup.serviceAccount).name | default "default" | quote }}
   restartPolicy: Never
   containers:
     - name: massif

@@ -23,8 +23,8 @@
 {{- end }}
 {{- end }}
 
-{{- if and .credentials (not $cold.envFrom) (not (contains "AWS_" (toJson $node.env))) }}
-{{- $errors = append $errors (printf "%s: its pod has no credentials for the cold store; set cold.credentialsSecret" $id) }}
+{{- if and .credentials (not $cold.envFrom) (not ($node.serviceAccount).name) (not (contains "AWS_" (toJson $node.env))) }}
+{{- $errors = append $errors (printf "%s: its pod has no credentials for the cold store; set cold.credentialsSecret or serviceAccount" $id) }}
 {{- end }}
 {{- end }}
 {{- end }}

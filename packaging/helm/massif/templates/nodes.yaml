@@ -4,6 +4,7 @@
 {{- $labels := include "massif.allLabels" (list $ $selector) }}
 {{- $isCore := eq $node.role "core" }}
 {{- $cold := ternary (include "massif.cold" $ | fromYaml) dict $isCore }}
+{{- $usualAccount := ternary (print $.Release.Name "-pods") "default" $node.watchPods }}
 {{- $lowestPort := 65535 }}
 {{- range $node.ports }}{{ $lowestPort = min $lowestPort .port }}{{ end }}
 {{- if and $node.settings (not $node.joinSecret) }}{{ fail (printf "nodes.%s.settings needs joinSecret" $id) }}{{ end }}
@@ -59,7 +60,7 @@ spec:
         sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "0"}]
         {{- end }}
       automountServiceAccountToken: {{ $node.watchPods }}
-      serviceAccountName: {{ ternary (print $.Release.Name "-pods") "default" $node.watchPods }}
+      serviceAccountName: {{ ($node.serviceAccount).name | default $usualAccount | quote }}
       affinity: {{ include "massif.affinity" (list $ $node) }}
       topologySpreadConstraints:
         {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}

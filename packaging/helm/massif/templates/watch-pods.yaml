@@ -1,5 +1,9 @@
 {{- $needed := .Values.agent.enabled }}
-{{- range include "massif.nodes" . | fromYaml }}{{ $needed = or $needed .watchPods }}{{ end }}
+{{- $accounts := list (print .Release.Name "-pods") }}
+{{- range include "massif.nodes" . | fromYaml }}
+{{- $needed = or $needed .watchPods }}
+{{- if and .watchPods (.serviceAccount).name }}{{ $accounts = append $accounts .serviceAccount.name }}{{ end }}
+{{- end }}
 {{- if $needed }}
 {{- $name := printf "massif:%s:%s" .Release.Namespace .Release.Name | quote }}
 apiVersion: v1
@@ -15,5 +19,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: {{ $name }}, labels: {{ toJson .Values.commonLabels }}}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
-subjects: [{kind: ServiceAccount, name: {{ .Release.Name }}-pods, namespace: {{ quote .Release.Namespace }}}]
+subjects:
+  {{- range uniq $accounts }}
+  - {kind: ServiceAccount, name: {{ quote . }}, namespace: {{ quote $.Release.Namespace }}}
+  {{- end }}
 {{- end }}
