@@ -17,4 +17,8 @@ internal static class TestProgram
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", null);
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", null);
     }
+
+    /// <summary>A node without keys asks the metadata service of its cloud. Neither a test nor a program that it starts may.</summary>
+    [ModuleInitializer]
+    internal static void DisableInstanceMetadata() => Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
 }

@@ -8,11 +8,11 @@ public enum S3CredentialSource
     /// <summary>In the files that the settings name.</summary>
     Files,
 
-    /// <summary>In the standard AWS variables of its environment.</summary>
+    /// <summary>In the standard AWS variables of its environment, or else from its role.</summary>
     Environment,
 }
 
-/// <summary>The settings that the S3 output and the cold tier share. Each parser returns null for invalid text.</summary>
+/// <summary>The settings that all users of S3 share. Each parser returns null for invalid text.</summary>
 public static class S3Syntax
 {
     /// <summary>The region of a store that has none.</summary>
@@ -21,11 +21,14 @@ public static class S3Syntax
     /// <summary>Describes what <see cref="EndpointOf"/> accepts.</summary>
     public const string EndpointFormat = "a URL without a path, such as https://s3.example.org:9000";
 
-    /// <summary>Reports the credential files that a source lacks or cannot use.</summary>
-    public static void CheckCredentials(YamlMap map, S3CredentialSource source)
+    /// <summary>Reads <c>credentials</c>, and reports the files that this source lacks or cannot use.</summary>
+    public static void CheckCredentials(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        foreach (var key in (string[])["access_key_file", "secret_key_file", "session_token_file"])
+        string[] keys = ["access_key_file", "secret_key_file", "session_token_file"];
+        var implied = keys.Any(map.Has) ? S3CredentialSource.Files : S3CredentialSource.Environment;
+        var source = map.Enum<S3CredentialSource>("credentials", implied);
+        foreach (var key in keys)
         {
             if (source == S3CredentialSource.Environment) map.Refuse(key, "cannot be used with credentials: environment");
             else if (key != "session_token_file" && !map.Has(key)) map.Error(key, "is required unless credentials is environment");

@@ -49,9 +49,6 @@ public sealed class SeaweedFs : IDisposable
 
     private async Task StartAsync()
     {
-        // Even a defect must not make a test contact the instance metadata service.
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
-
         // A proxy that drops signed headers has to drop the signature too, so anonymous requests are allowed.
         await File.WriteAllTextAsync(Path.Combine(_root, "s3.json"), $$"""
             {"identities":[{"name":"anonymous","actions":["Read","Write"]},

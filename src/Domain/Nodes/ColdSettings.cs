@@ -45,7 +45,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
     /// <summary>Gets the server-side encryption, which is in addition to that with the key file; null for the bucket's default.</summary>
     public S3Encryption? Encryption { get; init; }
 
-    /// <summary>Gets the files with the credentials; null for those of the environment.</summary>
+    /// <summary>Gets the files with the credentials; null for the keys in the environment or the core's role.</summary>
     public (string AccessKey, string SecretKey, string? SessionToken)? CredentialFiles { get; init; }
 
     /// <summary>Gets the local file in which the core records that a directory store exists.</summary>
@@ -125,8 +125,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
             IndexesHistory = map.Flag("index_history", settings.IndexesHistory),
         };
         var (id, secret, token) = (FileOf("access_key_file"), FileOf("secret_key_file"), FileOf("session_token_file"));
-        var implied = (id ?? secret ?? token) is null ? S3CredentialSource.Environment : S3CredentialSource.Files;
-        S3Syntax.CheckCredentials(map, map.Enum<S3CredentialSource>("credentials", implied));
+        S3Syntax.CheckCredentials(map);
         if (settings.Directory is not null)
         {
             foreach (var key in (string[])["ca_file", "credentials", "access_key_file", "encryption"])

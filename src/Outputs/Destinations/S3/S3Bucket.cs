@@ -1,34 +1,34 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
-using Massif.Domain;
+using Massif.Aws;
 using Massif.Hosting;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.S3;
 
 /// <summary>Uploads objects. Credentials and CAs are read for each upload, so they can be rotated.</summary>
-/// <remarks>
-/// The SDK asks the instance metadata service for credentials, the region and the defaults mode unless it is given them. All three are
-/// therefore always set.
-/// </remarks>
 internal sealed class S3Bucket(S3DestinationOptions options)
 {
+    private readonly AwsIdentity _identity = new(
+        options is { AccessKeyFile: { } access, SecretKeyFile: { } secret } ? (access, secret, options.SessionTokenFile) : null,
+        options.Endpoint,
+        Environment.GetEnvironmentVariable);
+
     /// <summary>Reads the credentials.</summary>
     /// <exception cref="DestinationException">They are missing or cannot be used.</exception>
-    public AWSCredentials ReadCredentials()
+    public async Task ReadCredentialsAsync(CancellationToken cancel)
     {
-        var (id, secret, token) = options.Credentials == S3CredentialSource.Environment
-            ? (Required("AWS_ACCESS_KEY_ID"), Required("AWS_SECRET_ACCESS_KEY"), Environment.GetEnvironmentVariable("AWS_SESSION_TOKEN"))
-            : (HttpSecrets.Read(options.AccessKeyFile!), HttpSecrets.Read(options.SecretKeyFile!),
-                options.SessionTokenFile is { } file ? HttpSecrets.Read(file) : null);
-        if (string.IsNullOrEmpty(token)) return new BasicAWSCredentials(id, secret);
-        return options.Endpoint is { Scheme: "http", IsLoopback: false }
-            ? throw new DestinationException($"{options.Target} would get the session token without encryption; use https.")
-            : new SessionAWSCredentials(id, secret, token);
+        try
+        {
+            await _identity.RefreshAsync(cancel);
+        }
+        catch (AwsIdentityException failure)
+        {
+            throw new DestinationException($"{options.Target} {failure.Message}.", failure);
+        }
     }
 
     /// <summary>Uploads a seekable stream as one object, with one request.</summary>
@@ -36,6 +36,7 @@ internal sealed class S3Bucket(S3DestinationOptions options)
     [SuppressMessage("Security", "CA5351:Do not use broken cryptographic algorithms", Justification = "A checksum that S3 specifies.")]
     public async Task PutAsync(string key, Stream content, string contentType, CancellationToken cancel)
     {
+        await ReadCredentialsAsync(cancel);
         content.Position = 0;
         var digest = Convert.ToBase64String(await MD5.HashDataAsync(content, cancel)); // Buckets with Object Lock require a checksum.
         content.Position = 0;
@@ -59,7 +60,7 @@ internal sealed class S3Bucket(S3DestinationOptions options)
         };
         try
         {
-            using var client = new AmazonS3Client(ReadCredentials(), ConfigFor(http));
+            using var client = AwsClients.S3(_identity, http, options.Region, options.Endpoint, options.PathStyle);
             await client.PutObjectAsync(request, limit.Token);
         }
         catch (Exception failure) when (failure is not DestinationException && !cancel.IsCancellationRequested)
@@ -73,35 +74,5 @@ internal sealed class S3Bucket(S3DestinationOptions options)
             };
             throw new DestinationException($"{options.Target} {cause}", failure);
         }
-    }
-
-    private static string Required(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } value
-        ? value
-        : throw new DestinationException($"{variable} is not set in the gateway's environment.");
-
-    private AmazonS3Config ConfigFor(HttpClient http)
-    {
-        var config = new AmazonS3Config
-        {
-            DefaultConfigurationMode = DefaultConfigurationMode.Standard,
-            RegionEndpoint = RegionEndpoint.GetBySystemName(options.Region),
-            IgnoreConfiguredEndpointUrls = true,
-            ForcePathStyle = options.PathStyle,
-            MaxErrorRetry = 0,
-            AllowAutoRedirect = false,
-            RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
-            HttpClientFactory = new GivenClient(http),
-        };
-        if (options.Endpoint is { } endpoint) (config.ServiceURL, config.AuthenticationRegion) = (endpoint.AbsoluteUri, options.Region);
-        return config;
-    }
-
-    private sealed class GivenClient(HttpClient http) : HttpClientFactory
-    {
-        public override HttpClient CreateHttpClient(IClientConfig clientConfig) => http;
-
-        public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
-
-        public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
     }
 }

@@ -32,11 +32,8 @@ internal sealed class S3Destination(S3DestinationOptions options, DestinationCon
     public TimeSpan? Pause => _hasFailed ? RetryPause : _spool is null ? TimeSpan.Zero : TimeLeft(_spool);
 
     /// <inheritdoc />
-    public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
-    {
-        _bucket.ReadCredentials(); // Missing credentials are reported at once, not when the first object is due.
-        return Task.CompletedTask;
-    }
+    public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel) =>
+        _bucket.ReadCredentialsAsync(cancel); // Missing credentials are reported at once, not when the first object is due.
 
     /// <inheritdoc />
     public async Task<WriteResult> WriteAsync(IReadOnlyList<OutputRecord> records, CancellationToken cancel)

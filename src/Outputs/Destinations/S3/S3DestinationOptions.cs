@@ -36,10 +36,7 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
     /// <summary>Gets the file with the CAs of the store's certificate; null for those of the system.</summary>
     public string? CaFile { get; init; }
 
-    /// <summary>Gets where the credentials are.</summary>
-    public S3CredentialSource Credentials { get; init; }
-
-    /// <summary>Gets the file with the access key ID.</summary>
+    /// <summary>Gets the file with the access key ID; null for the keys in the environment or the gateway's role.</summary>
     public string? AccessKeyFile { get; init; }
 
     /// <summary>Gets the file with the secret access key.</summary>
@@ -89,7 +86,6 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
             Endpoint = endpoint,
             PathStyle = map.Flag("path_style", endpoint is not null),
             CaFile = HttpSettings.FileOf(map, "ca_file"),
-            Credentials = map.Enum<S3CredentialSource>("credentials", S3CredentialSource.Files),
             AccessKeyFile = HttpSettings.FileOf(map, "access_key_file"),
             SecretKeyFile = HttpSettings.FileOf(map, "secret_key_file"),
             SessionTokenFile = HttpSettings.FileOf(map, "session_token_file"),
@@ -100,7 +96,7 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
             AgeMax = map.Duration("max_age", TimeSpan.FromSeconds(1), TimeSpan.FromDays(1), TimeSpan.FromMinutes(5)),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromHours(1), TimeSpan.FromMinutes(5)),
         };
-        S3Syntax.CheckCredentials(map, options.Credentials);
+        S3Syntax.CheckCredentials(map);
         return options;
 
         string? OneOf(string key, params string[] words) =>

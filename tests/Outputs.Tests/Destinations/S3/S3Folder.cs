@@ -12,8 +12,6 @@ internal sealed class S3Folder : IDisposable
 
     public S3Folder()
     {
-        // Even a defect must not make a test contact the instance metadata service.
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
         File.WriteAllText(At("access"), AccessKey);
         File.WriteAllText(At("secret"), SecretKey + "\n");
     }
