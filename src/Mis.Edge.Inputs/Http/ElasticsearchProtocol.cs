@@ -49,6 +49,7 @@ internal sealed class ElasticsearchProtocol(string[] path, string? setup) : IHtt
                 """{"features":{"ilm":{"available":true,"enabled":true}},""" + License + "}",
             ("GET", ["_cluster" or "_cat", "health", ..]) => """{"cluster_name":"massif","status":"green","timed_out":false}""",
             ("GET", ["_cat", "templates", ..]) => "[]",
+            ("GET", ["_nodes", "ingest"]) => """{"nodes":{}}""", // Filebeat's modules fail if a node lacks one of their processors.
             ("GET" or "PUT" or "POST", ["_template" or "_index_template" or "_component_template" or "_data_stream" or "_alias", ..]
                 or ["_ilm", "policy", ..] or ["_ingest", "pipeline", ..] or ["_aliases" or "_refresh"] or [_, "_refresh" or "_mapping"]) =>
                 request.Method is "GET" ? "{}" : Acknowledged,
