@@ -60,7 +60,11 @@ public sealed class LokiPush(byte[] tenant)
     {
         var own = _metadata.Count > 0 ? FieldsOf(_metadata, facts) : null;
         var record = new SentRecord(line, own?.Facts ?? facts);
-        if (IsWrapped(line.Span) && _invalidJson < InvalidJsonMax)
+        if (!LokiLine.IsJsonRecord(line.Span))
+        {
+            record = LokiLine.TryRead(line, record.Facts!) ?? record;
+        }
+        else if (_invalidJson < InvalidJsonMax)
         {
             if (JsonRecord.TryRead(line, record.Facts!) is { } inner) record = inner;
             else _invalidJson++;
@@ -72,11 +76,6 @@ public sealed class LokiPush(byte[] tenant)
         foreach (var (name, value) in _labels.Concat(_metadata)) whole.WriteString(","u8, name.Span).WriteString(":"u8, value.Span);
         return record.Within((byte[])[.. whole.WrittenSpan, (byte)'}']);
     }
-
-    // Fluent Bit and Vector send their own record as the line. Any other JSON is the line of a program, which the parsers need whole.
-    private static bool IsWrapped(ReadOnlySpan<byte> line) => line.StartsWith("{"u8)
-        && (line.IndexOf("\"log\":\""u8) > 0 || line.IndexOf("\"MESSAGE\":"u8) > 0 || line.IndexOf("\"ident\":"u8) > 0
-            || line.IndexOf("\"source_type\":"u8) > 0);
 
     /// <summary>Reads labels in the form <c>{name="value", other="value"}</c>.</summary>
     private bool TryReadSelector(ReadOnlyMemory<byte> text)

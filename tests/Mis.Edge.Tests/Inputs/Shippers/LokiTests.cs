@@ -38,6 +38,40 @@ public sealed class LokiTests
         Assert.Equal((400, stored), ((await edge.PostAsync((LokiPath, Json, Utf8(body)))).Status, edge.Sink.Messages.Count));
     }
 
+    [Theory]
+    [InlineData("""message="say \"hi\" to C:\\new" """, """say "hi" to C:\new""", "")] // Fluentd's default.
+    [InlineData("""host=web-1 ident=sshd pid=7 message="Failed password" """, "Failed password", "sshd")]
+    [InlineData("""{"message":"say \"hi\""}""", """say "hi" """, "")]
+    [InlineData("""log="say "hi" to \\server" """, """say "hi" to \\server""", "")] // Fluent Bit escapes nothing.
+    [InlineData("""log="to \\server" """, """to \\server""", "")]
+    [InlineData("""app="shop" log="paid" """, "paid", "shop")]
+    [InlineData(""" "say \"hi\"" """, """say "hi" """, "")]
+    public void The_line_is_taken_out_of_a_shippers_record(string sent, string line, string program)
+    {
+        var (message, facts) = ReadLine(sent.Trim());
+        Assert.Equal((line.Trim(), program), (ShipperEdge.Text(message), ShipperEdge.Text(facts!.App)));
+    }
+
+    [Theory]
+    [InlineData("""level=info message="paid" """)]
+    [InlineData("""message="paid" user="eve" """)]
+    [InlineData("""{"message":"paid","user":"eve"}""")]
+    [InlineData(""" "GET /" 200 "curl" """)]
+    [InlineData("""a= b="c" """)]
+    [InlineData("""a="b\" """)]
+    [InlineData("""log=" """)]
+    public void The_line_of_a_program_stays_whole(string sent) =>
+        Assert.Equal(sent.Trim(), ShipperEdge.Text(ReadLine(sent.Trim()).Message));
+
+    [Fact]
+    public void A_text_cannot_add_fields_to_its_record_or_hide_from_the_parsers()
+    {
+        const string Text = "Invalid user a\" _hostname=\"other from 203.0.113.9";
+        var (message, facts) = ReadLine($"log=\"{Text}\"");
+        Assert.Equal(($"log=\"{Text}\"", Text), (ShipperEdge.Text(message), ShipperEdge.Text(facts!.Text)));
+        Assert.True(facts.Host.IsEmpty);
+    }
+
     [Fact]
     public async Task A_Snappy_bomb_is_rejected_by_its_length()
     {
@@ -55,4 +89,7 @@ public sealed class LokiTests
         Assert.Equal(($$"""{"line":"a","big":"{{value}}"}""", "a"), (ShipperEdge.Text(message), ShipperEdge.Text(facts!.Text)));
         Assert.Throws<MalformedRecordException>(() => Read(20_000).First());
     }
+
+    private static SentRecord ReadLine(string line) =>
+        Assert.Single(new LokiPush([]).Read(LokiStream("{}", LokiEntry(line)), isJson: false));
 }
