@@ -152,6 +152,11 @@ public interface IInputSink
     /// <exception cref="OperationCanceledException">The edge has stopped, and the answer is not known.</exception>
     Task MessagesDurable(int input);
 
+    /// <summary>Like <see cref="MessagesDurable"/>, for a sender that waits after each message, so that a batch would not fill.</summary>
+    /// <param name="input">The number of the input.</param>
+    /// <exception cref="OperationCanceledException">The edge has stopped, and the answer is not known.</exception>
+    Task MessagesDurablePromptly(int input) => MessagesDurable(input);
+
     /// <summary>
     /// Like <see cref="MessagesDurable"/>, but no sender waits. So the pipeline keeps its events until their windows end, or until the
     /// input calls <see cref="MessagesDurable"/>. An input has at most one such call open.

@@ -53,6 +53,17 @@ public sealed class DurableTests : IDisposable
     }
 
     [Fact]
+    public void A_sender_that_waits_after_each_message_does_not_wait_for_the_batch_delay()
+    {
+        Send("<13>one\n");
+        _host.Step(new(EdgeInputKind.Durable, Count: 7) { IsPrompt = true }, _now);
+        _host.EndTurn(_now);
+        Assert.Empty(Answers());
+        AnswerDisk();
+        Assert.Equal([7], Answers());
+    }
+
+    [Fact]
     public void The_answer_is_yes_at_once_when_nothing_waits_for_the_disk()
     {
         Assert.Equal([Ask(), Ask()], Answers());

@@ -64,7 +64,7 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
     {
         if (_partial is not null && Detail.Length == 0) link.Close(); // Counts the incomplete request.
         Release();
-        if (_decoder.Flush() is { } start) await _sender.PassAsync(start, context);
+        if (_decoder.Flush() is { } start) await PassAsync(start);
     }
 
     private static byte[] Text(ReadOnlySpan<byte> text) =>
@@ -115,7 +115,7 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
         foreach (var record in RecordEnvelope.Split(_decoder.Read(request)))
         {
             if ((bytes += record.Bytes) > SentRecord.RequestBytesMax) throw new FormatException("a chunk expands to over 256 MiB");
-            await _sender.PassAsync(record.CutTo(options.Messages.BytesMax), context);
+            await PassAsync(record.CutTo(options.Messages.BytesMax));
             count++;
         }
 
@@ -126,6 +126,8 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
         async Task DecompressAsync(BodyMemory.Share share) =>
             request = request with { Entries = await RequestBody.UnpackAsync(request.Entries, request.Compression, share) };
     }
+
+    private ValueTask PassAsync(SentRecord record) => _sender.PassAsync(DockerRecords.Complete(record, _sender.Peer.Address), context);
 
     private void Authenticate(ReadOnlyMemory<byte> ping)
     {
@@ -144,7 +146,9 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
     {
         try
         {
-            if (_unacknowledged > 0) await context.Sink.MessagesDurable(context.Number).WaitAsync(link.Closed);
+            // Docker waits after each line. Senders of chunks, or of several requests at once, gain more from larger batches.
+            if (_unacknowledged == 1) await context.Sink.MessagesDurablePromptly(context.Number).WaitAsync(link.Closed);
+            else if (_unacknowledged > 1) await context.Sink.MessagesDurable(context.Number).WaitAsync(link.Closed);
             if (_replies.Count > 0) await link.Stream.WriteAsync(_replies.ToArray(), link.Closed);
             link.CountAcknowledged(_unacknowledged);
             _replies.Clear();

@@ -78,6 +78,9 @@ public readonly record struct EdgeInput(
     /// <summary>Gets whether a <see cref="EdgeInputKind.Durable"/> waits until the pipeline releases what it keeps.</summary>
     public bool CanWait { get; init; }
 
+    /// <summary>Gets whether the sender of a <see cref="EdgeInputKind.Durable"/> waits after each message.</summary>
+    public bool IsPrompt { get; init; }
+
     /// <summary>Gets the input whose losses and datagrams a question with <see cref="NoInput"/> is about.</summary>
     public int LossInput { get; init; }
 

@@ -240,6 +240,9 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <inheritdoc />
     public Task MessagesDurableLater(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { CanWait = true });
 
+    /// <inheritdoc />
+    public Task MessagesDurablePromptly(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsPrompt = true });
+
     /// <summary>The host answers a question of <see cref="Durable"/> or <see cref="MessagesDurable"/>.</summary>
     public void Answer(long question)
     {

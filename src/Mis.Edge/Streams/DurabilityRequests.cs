@@ -52,6 +52,7 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
         var isOfSender = question.InputNumber != EdgeInput.NoInput;
         if (isOfSender) ReleaseFor(question, tenant, now);
         if (tenant.IsOwner) streams.Bulk.OnAwaited();
+        if (tenant.IsOwner && question.IsPrompt) streams.Bulk.ClosePromptly();
         Answer(new(tenant, question.Count, isOfSender), now.Now);
     }
 

@@ -32,6 +32,8 @@ internal sealed class MessageSink : IInputSink
     /// <summary>Gets the size of the largest buffer that a message kept in memory.</summary>
     public int LargestBuffer { get; private set; }
 
+    public int PromptQuestions { get; private set; }
+
     public IReadOnlyList<string> Texts => [.. Messages.Select(message => Encoding.UTF8.GetString(message.Bytes))];
 
     /// <summary>Waits for this number of messages, and returns them.</summary>
@@ -62,6 +64,12 @@ internal sealed class MessageSink : IInputSink
     }
 
     public Task MessagesDurable(int input) => OnDurable();
+
+    public Task MessagesDurablePromptly(int input)
+    {
+        PromptQuestions++;
+        return OnDurable();
+    }
 
     public ValueTask Opened(int input, long connectionId, IPEndPoint peer, string? subject = null) => throw Unexpected();
 

@@ -97,6 +97,29 @@ public sealed class ForwardTests
     }
 
     [Fact]
+    public async Task Only_a_sender_that_waits_after_one_line_shortens_the_batch()
+    {
+        await using var edge = new ShipperEdge();
+        await edge.SendAsync("forward", "a", "b");
+        Assert.Equal(0, edge.Sink.PromptQuestions);
+        await edge.SendAsync("forward", "c");
+        Assert.Equal(1, edge.Sink.PromptQuestions);
+    }
+
+    [Theory]
+    [InlineData("massif/web-1/example.org/shop/nginx:1.27", "web-1", "nginx", "container=web image=example.org/shop/nginx:1.27 id=4f1c")]
+    [InlineData("4f1c", null, "", "container=web id=4f1c")]
+    public async Task A_line_of_Docker_has_a_host_and_names_its_container(string tag, string? host, string program, string labels)
+    {
+        await using var edge = new ShipperEdge();
+        await edge.ForwardAsync(List(Pack(tag), EventTime(), Map("container_id", "4f1c", "container_name", "/web", "log", Login)));
+        var known = Assert.Single(edge.Sink.Messages).Known!;
+        Assert.Equal((host ?? Environment.MachineName, program), (ShipperEdge.Text(known.Host), ShipperEdge.Text(known.App)));
+        Assert.Equal(host is null, known.MayHaveHeader);
+        Assert.Equal($"tag={tag} container_id=4f1c container_name=/web {labels}", edge.LabelsOf(0));
+    }
+
+    [Fact]
     public async Task Parts_of_a_Docker_line_are_joined_and_never_parsed_alone()
     {
         await using var edge = new ShipperEdge();
