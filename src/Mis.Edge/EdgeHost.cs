@@ -113,7 +113,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public SourceWatch Sources => _sources;
 
     /// <summary>Gets whether the host accepts more input: the spool has room and the disk keeps up.</summary>
-    public bool Accepts => _path.Accepts;
+    public bool Accepts => _path.Placer.Accepts;
 
     /// <inheritdoc />
     /// <remarks>The channel depends on the content of an event, so a sender counts as urgent until it sends a bulk event.</remarks>
@@ -132,7 +132,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public bool WasUrgent { get; private set; }
 
     /// <inheritdoc />
-    public bool Overflowed => _path.Overflowed;
+    public bool Overflowed => _path.Placer.Overflowed;
 
     /// <summary>Gets whether this machine runs the inputs that must run once.</summary>
     public bool HoldsTurn => _pair?.HoldsTurn != false;
@@ -192,7 +192,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     {
         if (!input.IsOfSender && (HasUrgentEvents || !input.IsOfClosedBatches)) _path.PassLocal();
         if (!Accepts && AcceptsUrgent) _path.PassWaiting();
-        _path.Overflowed = false;
+        _path.Placer.Overflowed = false;
         var (bulk, urgent) = (_streams.Bulk.Events, _streams.Urgent?.Events);
         switch (input.Kind)
         {
@@ -248,12 +248,12 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _reports.ReportPausedTenants(now);
         Modules.EndTurn(_reports, now);
         Modules.Quiet.Promise(_path, now);
-        _path.Accepts = true;
+        _path.Placer.Accepts = true;
         foreach (var stream in _streams.All)
         {
             stream.CloseIfDue(_path.Trusted.Nanoseconds, now);
             stream.Source.EndTurn(now);
-            _path.Accepts &= !stream.Source.IsFull;
+            _path.Placer.Accepts &= !stream.Source.IsFull;
             if (stream.Source.Lost is { } lost) _reports.ReportLost(stream.Source, lost, now);
             if (stream.Source.Repeated > 0) _reports.ReportRepeated(stream.Source, now);
             while (stream.Source.TakePathEvent() is { } news) _reports.Report(news, now);
@@ -276,10 +276,14 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
         _path.PassWaiting();
+        // The first marks must not pass events that the pipeline keeps from before.
+        if (parts.Domain.Has(Feature.SourceMarks) && !_path.Parts.Domain.Has(Feature.SourceMarks)) _path.Release(now, KeptEvents.All);
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _path.Parts = parts;
+        _path.OnRoutingChanged();
         Tenants.ChangeDomain(parts, now.Now);
+        ForgetRejectedMarks();
         SpoolDraining(now);
         Modules.ChangeDomain(parts, now.Now);
         _pair?.ChangeDomain(parts);
@@ -313,6 +317,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         (_localParsers, _centralParsers) = (local, central);
         _sources.ChangeParsers(ParserChange.Of(_sources.Parsers, local.With(central)));
         _path.Routed?.ChangeParsers(_sources.Parsers);
+        _path.OnRoutingChanged();
     }
 
     /// <summary>Reports that new parsers were refused, so that the ones before go on.</summary>
@@ -321,6 +326,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _path.Read(now);
         _reports.Report(EventActions.Refused, reason, now);
     }
+
+    /// <inheritdoc />
+    public long StoredNumber(int input, UInt128 origin) => _path.Repeats.StoredNumbers(_path.Inputs[input], origin).Max();
 
     /// <inheritdoc />
     public bool TryTakeDropped(out long connection) => _connections.TryTakeDropped(out connection);
@@ -352,6 +360,12 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     }
 
     private IEnumerable<SourceHost> Copies => _pair?.Publishers ?? [];
+
+    private void ForgetRejectedMarks()
+    {
+        foreach (var tenant in Tenants.Served.Where(tenant => tenant.IsCutOff))
+            foreach (var stream in _streams.All) stream.Served?.ForgetMarks(tenant.Number);
+    }
 
     /// <summary>A drain ends when the spool is empty, so nothing of its tenant may wait anywhere else.</summary>
     private void SpoolDraining(in ClockReading now)

@@ -29,7 +29,7 @@
 
 - name: Both machines use the same numbers (P4)
   patches:
-    - file: src/Reb/Source/Spool.cs
+    - file: src/Reb/Source/SpoolTypes.cs
       find: 'return IsOf(next, Machine) ? next : next + 1;'
       replace: 'return next;'
   scenario: Pair

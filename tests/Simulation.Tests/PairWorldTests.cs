@@ -35,6 +35,28 @@ public sealed class PairWorldTests : IDisposable
         Assert.Contains(line, _world.Delivered);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_machine_that_takes_over_a_source_repeats_no_line_of_the_other_one(bool restarts)
+    {
+        _one.ReachesCores = false;
+        _one.Read("first", new(Origin: 7, Number: 1));
+        _world.Pass(2_000);
+        _one.Stop();
+        if (restarts)
+        {
+            _other.Stop();
+            _other.Start();
+        }
+
+        _other.Read("first", new(Origin: 7, Number: 1));
+        _other.Read("second", new(Origin: 7, Number: 2));
+        _world.Pass(15_000);
+
+        Assert.Equal(["first", "second"], _world.Delivered.Order(StringComparer.Ordinal)); // The world refuses a duplicate.
+    }
+
     [Fact]
     public void A_copy_that_is_not_durable_is_not_confirmed()
     {

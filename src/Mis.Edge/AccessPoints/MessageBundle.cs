@@ -6,6 +6,7 @@ using Massif.Get.Recognition;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
@@ -29,6 +30,9 @@ internal struct Receipt
 
     /// <summary>Whether an agent has marked the message as its own report.</summary>
     public bool IsReport;
+
+    /// <summary>The mark that is stored with the event. A message that has one shares its receipt with no other.</summary>
+    public SourceMark Mark;
 }
 
 /// <summary>One message of a bundle.</summary>

@@ -2,6 +2,7 @@ using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Packers;
@@ -25,8 +26,11 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
     private readonly PackJob _own = new();
     private readonly BatchPacker _packer = new();
     private readonly PackJob?[] _jobs = new PackJob?[JobsMax];
-    private readonly Queue<(PackJob Job, ClockReading ClosedAt, ushort Tenant)> _waiting = [];
+    private readonly Queue<(PackJob Job, ClockReading ClosedAt, ushort Tenant, SourceMark[] Marks)> _waiting = [];
     private readonly Counters.Counter _published = counters.Of("massif_batches_published_bytes_total");
+
+    /// <summary>Gets or sets what is told the number of each published batch that advances marks, and those marks.</summary>
+    public Action<ulong, SourceMark[]>? MarksPublished { get; set; }
 
     /// <summary>Gets the number of batches that are closed, but not in the spool yet.</summary>
     public int Count => _waiting.Count;
@@ -40,7 +44,8 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
     /// <param name="wasHeld">Whether the stream is quiet (see <see cref="BatchPacker.Pack"/>).</param>
     /// <param name="closedAt">The times for its header.</param>
     /// <param name="tenant">The tenant for its header.</param>
-    public void Add(BatchBuilder batch, bool wasHeld, in ClockReading closedAt, ushort tenant = 0)
+    /// <param name="marks">The source marks that it advances.</param>
+    public void Add(BatchBuilder batch, bool wasHeld, in ClockReading closedAt, ushort tenant, SourceMark[] marks)
     {
         PublishReady(closedAt.Now);
         if (Count == WaitingMax) AwaitAndPublishOldest();
@@ -48,14 +53,14 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
         {
             job.Fill(batch, source.FeatureLevel, wasHeld);
             job.OnOffered();
-            _waiting.Enqueue((job, closedAt, tenant));
+            _waiting.Enqueue((job, closedAt, tenant, marks));
             packers.Offer(job);
             return;
         }
 
         PublishAll();
         _own.Fill(batch, source.FeatureLevel, wasHeld);
-        Publish(_own, closedAt, tenant);
+        Publish(_own, closedAt, tenant, marks);
     }
 
     /// <summary>Publishes the oldest batches, as far as they are compressed or overdue.</summary>
@@ -85,15 +90,16 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
 
     private void PublishOldest()
     {
-        var (job, closedAt, tenant) = _waiting.Dequeue();
+        var (job, closedAt, tenant, marks) = _waiting.Dequeue();
         job.OnPublished();
-        Publish(job, closedAt, tenant);
+        Publish(job, closedAt, tenant, marks);
     }
 
-    private void Publish(PackJob job, in ClockReading closedAt, ushort tenant)
+    private void Publish(PackJob job, in ClockReading closedAt, ushort tenant, SourceMark[] marks)
     {
         var packed = job.Result is { } result ? result : job.Pack(_packer);
-        source.Publish(packed, job.Length, closedAt, tenant);
+        source.Publish(packed, job.Length, closedAt, tenant, marks);
+        if (marks.Length > 0) MarksPublished?.Invoke(source.LastBatch, marks);
         _published.Add(packed.Length);
     }
 }

@@ -3,6 +3,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Pairs;
@@ -94,9 +95,7 @@ internal sealed class PairHost
     {
         _hasOtherVersion |= kind == PairMessageKind.State && PairState.IsOfOtherVersion(body.Span);
         if (kind == PairMessageKind.State && PairState.Read(body.Span) is { } state) TakeState(state, number, now);
-        else if (kind != PairMessageKind.Batch || !PairedBatch.TryRead(body.Span, out var batch)
-            || _paired.Find(stream => stream.Class == batch.Class)?.TryTake(batch, number, body[PairedBatch.Length..]) != true)
-            _refused.Add();
+        else if (!TryTakeBatch(kind, number, body)) _refused.Add();
     }
 
     /// <summary>The disk has finished a sync.</summary>
@@ -142,6 +141,16 @@ internal sealed class PairHost
     {
         foreach (var source in _sources())
             if (!_paired.Exists(paired => paired.Class == source.Incarnation.Stream.Class)) _paired.Add(new(source, _parts));
+    }
+
+    private bool TryTakeBatch(PairMessageKind kind, ulong seq, ReadOnlyMemory<byte> body)
+    {
+        if (kind is not (PairMessageKind.Batch or PairMessageKind.MarkedBatch) || !PairedBatch.TryRead(body.Span, out var batch))
+            return false;
+        var rest = body[PairedBatch.Length..];
+        var (marks, initialAt) = (Array.Empty<SourceMark>(), 0);
+        if (kind == PairMessageKind.MarkedBatch && !BatchMarks.TryRead(rest.Span, out marks, out initialAt)) return false;
+        return _paired.Find(stream => stream.Class == batch.Class)?.TryTake(batch, seq, rest[initialAt..], marks) == true;
     }
 
     private void TakeState(PairState state, ulong number, in ClockReading now)

@@ -17,6 +17,9 @@ public enum PairMessageKind : byte
 
     /// <summary>The name of an agent that is up (number 0) or reported as down (1). Requires feature level 2.</summary>
     Agent = 4,
+
+    /// <summary>A <see cref="Batch"/> whose INITIAL follows the source marks that it advances.</summary>
+    MarkedBatch = 5,
 }
 
 /// <summary>The connection to the other machine.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Pairs;
 
@@ -104,7 +105,7 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
     }
 
     /// <summary>The other machine sends a batch. False if it is none.</summary>
-    public bool TryTake(in PairedBatch batch, ulong seq, ReadOnlyMemory<byte> initial)
+    public bool TryTake(in PairedBatch batch, ulong seq, ReadOnlyMemory<byte> initial, SourceMark[] marks)
     {
         if (batch.Incarnation == own.Incarnation.Number) return true; // Of a twin, which begins a new incarnation.
         GoOnWith(batch.Incarnation);
@@ -116,7 +117,8 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
             (_copy, _publisher) = (SpoolCopy.Begin(_parts, own, batch.Incarnation, batch.Released), null);
         }
 
-        var isTaken = step == CopyStep.Ignore || _copy!.TryAppend(seq, initial);
+        var isTaken = step == CopyStep.Ignore || _copy!.TryAppend(seq, initial, marks);
+        if (isTaken && step != CopyStep.Ignore) own.Marks.Advance(marks); // This machine may have to read on from there.
         Release(batch.Released);
         return isTaken;
     }
@@ -139,7 +141,7 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
         while (!own.IsEnding && _sender.TryNext(incarnation, own.BeforeOldest, own.Shareable, own.StoredBytes, now.Now, out var seq))
         {
             NoteShared();
-            partner.Send(PairMessageKind.Batch, seq, new PairedBatch(Class, incarnation, own.BeforeOldest).With(own.Share(seq).Span));
+            Send(partner, seq);
         }
 
         _copy?.EndTurn();
@@ -164,6 +166,14 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
     /// <summary>The state was sent.</summary>
     public void OnTold() => _told = State.Copy;
 
+    private void Send(IPartner partner, ulong seq)
+    {
+        var head = new PairedBatch(Class, own.Incarnation.Number, own.BeforeOldest);
+        var initial = own.Share(seq).Span;
+        if (own.MarksOf(seq) is not [_, ..] marks) partner.Send(PairMessageKind.Batch, seq, head.With(initial));
+        else partner.Send(PairMessageKind.MarkedBatch, seq, head.With([.. BatchMarks.Write(marks), .. initial]));
+    }
+
     /// <summary>
     /// Notes on the disk that the other machine may have batches of this incarnation. A machine that starts alone has to know that (P4).
     /// </summary>
@@ -179,7 +189,9 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
     private static (List<Rest> Copies, List<string> Damages) Open(SourceHost own, SourceParts parts)
     {
         var damages = new List<string>();
-        return ([.. SpoolCopy.OpenAll(parts, own, damages).Select(copy => new Rest(copy))], damages);
+        var copies = SpoolCopy.OpenAll(parts, own, damages).ToList();
+        foreach (var copy in copies) own.Marks.Advance(copy.Marks.ToArray());
+        return (copies.ConvertAll(copy => new Rest(copy)), damages);
     }
 
     private SourceHost Publish(SpoolCopy copy, in ClockReading now)

@@ -61,7 +61,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
 
     public void ReportPausedTenants(in ClockReading now)
     {
-        if (path.Accepts && path.Tenants.TakeNewWarning() is { } stopped) Report(EventActions.Refused, stopped, now);
+        if (path.Placer.Accepts && path.Tenants.TakeNewWarning() is { } stopped) Report(EventActions.Refused, stopped, now);
         while (path.Tenants.Pauses.TakeReport() is { } tenant)
         {
             var cause = tenant.FullUntil > now.Now
@@ -155,7 +155,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
     /// <summary>The cores raise an alarm for each of these events.</summary>
     public void ReportSilentAgents(AgentWatch agents, FleetRoster? roster, in ClockReading now)
     {
-        foreach (var key in agents.Check(now.Now, isReading: path.Accepts))
+        foreach (var key in agents.Check(now.Now, isReading: path.Placer.Accepts))
         {
             var (named, agent) = AgentWatch.Split(key);
             named ??= roster?.Find(agent)?.Tenant;

@@ -1,9 +1,11 @@
 using Massif.Events;
+using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Quiet;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge;
@@ -16,6 +18,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
 
     private readonly BatchBuilder _batch = new();
     private readonly ClosedBatches _closed = new(source, packers, counters);
+    private readonly OpenMarks _marks = new(); // Parts advance none, because they have only published messages.
     private bool _isPrompt, _isPublishing;
     private bool _isNumbered; // Whether a question relies on the number of the open batch.
     private long _closedEvents;
@@ -24,6 +27,13 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = source;
+
+    /// <inheritdoc cref="ClosedBatches.MarksPublished" />
+    public Action<ulong, SourceMark[]>? MarksPublished
+    {
+        get => _closed.MarksPublished;
+        set => _closed.MarksPublished = value;
+    }
 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
     public Instant? NextDeadline => Instant.Earlier(
@@ -76,28 +86,31 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <param name="draft">The event.</param>
     /// <param name="trusted">The trusted time, nanoseconds since 1970 UTC.</param>
     /// <param name="now">The time.</param>
-    public void Add(EventDraft draft, long trusted, in ClockReading now)
+    /// <param name="mark">The mark that is stored with the batch of the event.</param>
+    public void Add(EventDraft draft, long trusted, in ClockReading now, in SourceMark mark = default)
     {
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
+        if (mark.IsSet) _marks.Add(mark);
         timer.OnEvent(now.Now);
         hold.OnEvent(draft);
         if (_isPublishing) Parts!.Add(draft);
     }
 
-    /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
-    public void Add(in EventView view, long trusted, in ClockReading now)
+    /// <summary>Adds an event that is encoded already, in the same way as a draft.</summary>
+    public void Add(in EventView view, long trusted, in ClockReading now, in SourceMark mark = default)
     {
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
+        if (mark.IsSet) _marks.Add(mark);
         timer.OnEvent(now.Now);
         hold.OnEvent(view);
         if (_isPublishing) Parts!.Add(view);
     }
 
     /// <summary>Adds an event of another tenant than the owner.</summary>
-    public void AddServed(ushort tenant, in EventView view, long trusted, in ClockReading now)
+    public void AddServed(ushort tenant, in EventView view, long trusted, in ClockReading now, in SourceMark mark)
     {
         Served ??= new(timer, hold, PublishServed) { IsUrgent = Source.Incarnation.Stream.Class == StreamClass.Urgent };
-        Served.Add(tenant, view, trusted, now);
+        Served.Add(tenant, view, mark, trusted, now);
     }
 
     /// <summary>Returns <see cref="LastBatch"/>, and ensures that no batch of another tenant takes this number.</summary>
@@ -167,22 +180,22 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
         var wasHeld = _held > 0 && hold.IsUnhurried;
         _held = 0;
         hold.OnClosed(trusted, now.Now);
-        Publish(_batch, tenant: 0, wasHeld, now with { WallNanoseconds = trusted });
+        Publish(_batch, tenant: 0, _marks.Take(), wasHeld, now with { WallNanoseconds = trusted });
         _closedEvents += _batch.Count;
         _batch.Reset();
         Parts?.OnClosed();
     }
 
-    private void PublishServed(BatchBuilder batch, ushort tenant, long trusted, in ClockReading now)
+    private void PublishServed(BatchBuilder batch, ushort tenant, SourceMark[] marks, long trusted, in ClockReading now)
     {
         // This also keeps the parts in the spool with their batch, because each of them has a question.
         if (_isNumbered) Close(trusted, now);
-        Publish(batch, tenant, wasHeld: false, now with { WallNanoseconds = trusted });
+        Publish(batch, tenant, marks, wasHeld: false, now with { WallNanoseconds = trusted });
     }
 
-    private void Publish(BatchBuilder batch, ushort tenant, bool wasHeld, in ClockReading closedAt)
+    private void Publish(BatchBuilder batch, ushort tenant, SourceMark[] marks, bool wasHeld, in ClockReading closedAt)
     {
-        _closed.Add(batch, wasHeld, closedAt, tenant);
+        _closed.Add(batch, wasHeld, closedAt, tenant, marks);
         if (batch.Bytes >= LargeBatchBytes) _lastLargeBatch = LastClosedBatch;
     }
 

@@ -10,6 +10,7 @@ using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
+using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
@@ -39,11 +40,11 @@ internal sealed class EventPath
     private readonly PublishedEvents _published;
     private readonly EventDraft _draft = new();
     private readonly EncodedEvent _event = new(); // The event of the draft.
-    private readonly EncodedEvent _served = new(); // The draft of a served tenant, after the pipeline.
     private readonly WaitingMessages? _waiting; // Null without access points.
     private readonly RoutedMessages? _routed; // Null if the edge cannot have members. At most one of the two has messages.
     private readonly Counters.Counter _events, _internalEvents, _parsedAhead;
     private InputState[] _inputs;
+    private IReadOnlyList<StepOptions> _centralSteps = [];
     private TrustedTime _trusted;
     private ClockReading _now; // The latest reading.
 
@@ -65,6 +66,9 @@ internal sealed class EventPath
         _inputs = InputState.Of(options.Inputs, [], parts.Counters);
         Tenants = new(options, parts, sources, _commands.Demands.IsOn);
         _owner = Tenants.Owner;
+        Repeats = new(streams);
+        Placer = new(streams, Tenants.Pauses, Repeats);
+        OnRoutingChanged();
         _internal = new(parts.Domain[parts.Self].Id);
         _published = new(_streams, _sources, _owner.Probes, (in trusted, time, in now) => AddAlerts(_owner, trusted, time, now));
         _events = parts.Counters.Of("massif_events_received_total");
@@ -77,11 +81,9 @@ internal sealed class EventPath
 
     public SourceParts Parts { get; set; }
 
-    /// <summary>Gets or sets whether the spool has room for bulk events.</summary>
-    public bool Accepts { get; set; }
+    public EventPlacer Placer { get; }
 
-    /// <summary>Gets or sets whether a bulk event was added although there was no room.</summary>
-    public bool Overflowed { get; set; }
+    public RepeatFilter Repeats { get; }
 
     public IReadOnlyList<InputState> Inputs => _inputs;
 
@@ -110,13 +112,18 @@ internal sealed class EventPath
         Read(now);
         Release(now, KeptEvents.All);
         _inputs = InputState.Of(inputs, _inputs, Parts.Counters);
-        Tenants.SetCentralSteps(central);
+        Tenants.SetCentralSteps(_centralSteps = central);
+        OnRoutingChanged();
     }
+
+    /// <summary>The domain, the steps or the parsers have changed, while no message was on its way.</summary>
+    public void OnRoutingChanged() => Repeats.Configure(Parts.Domain, _options.Pipeline.Concat(_centralSteps), _sources.Parsers);
 
     public void AddTo(MemoryBound bound)
     {
         if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
         if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
+        bound.Add("source marks", RepeatFilter.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
         bound.Add("watched agents", AgentWatch.MemoryBytes);
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
@@ -182,6 +189,7 @@ internal sealed class EventPath
 
         var sender = state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years };
         var receipt = ReceiptOf(state, Tenants.Of(state.Options.Tenant), sender, now);
+        if (input.Mark.IsSet && !Repeats.TryAdmit(state, input.Mark, out receipt.Mark)) return;
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }
@@ -334,8 +342,7 @@ internal sealed class EventPath
         if (!tenant.IsOwner) Tenants.Touch(tenant);
         if (tenant.Pipeline is null && commanded is null)
         {
-            if (tenant.IsOwner) _streams.Bulk.Add(view, batchTime, now);
-            else if (Tenants.Pauses.Charge(tenant, now.Now)) _streams.Bulk.AddServed(tenant.Number, view, batchTime, now);
+            Placer.AddBulk(tenant, view, receipt.Mark, batchTime, now);
         }
         else
         {
@@ -343,8 +350,9 @@ internal sealed class EventPath
             var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number, IsReport = receipt.IsReport };
             var result = commanded?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && tenant.Pipeline is not null) result = tenant.Pipeline.Take(_draft, arrival);
-            if (result.GoesOn) Add(tenant, batchTime, now);
+            if (result.GoesOn) Placer.AddOfMessage(tenant, _draft, input, receipt.Mark, batchTime, now);
             else if (result.Result == StepResult.Dropped) source.Dropped++;
+            else if (receipt.Mark.IsSet) Repeats.OnKept(receipt.Mark, input.Number);
         }
     }
 
@@ -376,7 +384,7 @@ internal sealed class EventPath
             {
                 _draft.Flags |= frame.Flags;
                 if (_draft.Dataset != Datasets.Massif) ForbiddenFields.Enforce(_draft, connection.Context);
-                PassReport(_inputs[connection.Input], connection.Tenant, isCut, connection.Now);
+                PassReport(connection, isCut);
                 return true;
             }
         }
@@ -389,13 +397,14 @@ internal sealed class EventPath
     }
 
     /// <summary>No step drops a report, as with those of the edge. It is no source, because it has no rhythm.</summary>
-    private void PassReport(InputState input, TenantPath tenant, bool isCut, in ClockReading now)
+    private void PassReport(in Receipt receipt, bool isCut)
     {
+        var (input, now) = (_inputs[receipt.Input], receipt.Now);
         input.Count(isCut);
         _events.Add();
         if (_draft.Dataset != Datasets.Massif) Pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
         Pipeline?.Anonymise(_draft);
-        Add(tenant, now);
+        Placer.AddOfMessage(receipt.Tenant, _draft, input, receipt.Mark, _trusted.Nanoseconds, now);
     }
 
     /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
@@ -438,21 +447,7 @@ internal sealed class EventPath
         Add(tenant, _trusted.Nanoseconds, now);
     }
 
-    private void Add(TenantPath tenant, long batchTime, in ClockReading now)
-    {
-        var stream = _streams.Of(_draft.Channel);
-        Overflowed |= !Accepts && stream == _streams.Bulk;
-        if (tenant.IsOwner)
-        {
-            if (stream != _streams.Bulk) Tenants.Pauses.Charge(tenant, now.Now); // The cores pace only the bulk stream by credit.
-            stream.Add(_draft, batchTime, now);
-        }
-        else if (Tenants.Pauses.Charge(tenant, now.Now))
-        {
-            _served.Set(_draft);
-            stream.AddServed(tenant.Number, _served.View, batchTime, now);
-        }
-    }
+    private void Add(TenantPath tenant, long batchTime, in ClockReading now) => Placer.Add(tenant, _draft, batchTime, now);
 
     /// <summary>Returns the time for an event of the edge itself. The waiting messages are earlier, so they are passed on first.</summary>
     public TrustedTime Read(in ClockReading now)

@@ -1,9 +1,11 @@
 using Massif.Cep;
 using Massif.Events;
+using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge;
 
@@ -44,6 +46,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private readonly Stack<byte[]> _freePages = [];
     private readonly RateQuota _budget = new(BatchesPerSecond, BurstMilliseconds);
     private readonly BatchBuilder _builder = new();
+    private readonly OpenMarks _marks = new(); // Those of the builder.
     private OpenBatch? _last; // Events of one tenant often follow each other.
     private bool _wasPrompt;
     private bool _coresLag;
@@ -52,7 +55,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private Instant? _pausedUntil;
 
     /// <summary>Takes a closed batch.</summary>
-    public delegate void Publisher(BatchBuilder batch, ushort tenant, long trusted, in ClockReading now);
+    public delegate void Publisher(BatchBuilder batch, ushort tenant, SourceMark[] marks, long trusted, in ClockReading now);
 
     /// <summary>Gets whether its events are urgent, and so are prompt whatever the rules are.</summary>
     public bool IsUrgent { get; init; }
@@ -80,13 +83,14 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     }
 
     /// <summary>Adds an event to the batch of a tenant.</summary>
-    public void Add(ushort tenant, in EventView view, long trusted, in ClockReading now)
+    public void Add(ushort tenant, in EventView view, in SourceMark mark, long trusted, in ClockReading now)
     {
         var batch = _last = _last?.Tenant == tenant ? _last : BatchOf(tenant);
         if (batch.Events.Count == 0) Open(batch, view.TimeObserved, now.Now);
-        _openBytes -= batch.Events.MemoryBytes;
+        _openBytes -= batch.MemoryBytes;
         batch.Events.Add(view);
-        _openBytes += batch.Events.MemoryBytes;
+        if (mark.IsSet) (batch.Marks ??= []).Enqueue((batch.Events.Count, mark));
+        _openBytes += batch.MemoryBytes;
         Events++;
         if (batch.IsQuiet && batch.AsPrompt.List is null && MayBeNeeded(view)) Hurry(batch, now.Now);
         if (batch.IsFull) Close(batch, trusted, now);
@@ -124,6 +128,15 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         if (IsUrgent || !isQueueing) return;
         hold.Cores?.Update(now.Now);
         hold.Cores?.RequestToHold(now.Now); // The response has the outline, which matters only while batches queue.
+    }
+
+    /// <summary>Lets a tenant's open batch advance no marks, because the cores will reject it and its senders must repeat it.</summary>
+    public void ForgetMarks(ushort tenant)
+    {
+        if (!_byTenant.TryGetValue(tenant, out var batch)) return;
+        _openBytes -= batch.MemoryBytes;
+        batch.Marks = null;
+        _openBytes += batch.MemoryBytes;
     }
 
     /// <summary>Closes all batches.</summary>
@@ -164,15 +177,18 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         _open.Remove(batch.AsOpen);
         if (batch.IsAwaited) _awaited--;
         if (batch.Events.Count >= BatchTimer.BusyEvents) batch.LastLarge = now.Now;
-        _openBytes -= batch.Events.MemoryBytes;
-        while (batch.Events.Count > 0)
+        _openBytes -= batch.MemoryBytes;
+        for (var moved = 0; batch.Events.Count > 0;)
         {
             batch.Events.MoveTo(_builder);
             Invariant.Holds(_builder.Count > 0); // Every event fits into an empty batch.
-            publish(_builder, batch.Tenant, trusted, now);
+            moved += _builder.Count;
+            while (batch.Marks?.TryPeek(out var next) == true && next.Event <= moved) _marks.Add(batch.Marks.Dequeue().Mark);
+            publish(_builder, batch.Tenant, _marks.Take(), trusted, now);
             _builder.Reset();
         }
 
+        batch.Marks = null;
         batch.Questions.ForEach(_covered.Enqueue);
         batch.Questions.Clear();
     }
@@ -181,6 +197,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     {
         // The headers need room too. If they need more, the last events become a second batch.
         private const int FullBytes = BatchBuilder.BytesMax / 16 * 15;
+        private const int BytesPerMark = 96; // With the unused places of the queue.
 
         public OpenBatch(ushort tenant, Stack<byte[]> freePages) =>
             (Tenant, Events, AsOpen, AsPrompt) = (tenant, new(freePages), new(this), new(this));
@@ -188,6 +205,11 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         public ushort Tenant { get; }
 
         public EventQueue Events { get; }
+
+        /// <summary>Gets or sets the marks, each with the number of its event from 1; null if there are none.</summary>
+        public Queue<(int Event, SourceMark Mark)>? Marks { get; set; }
+
+        public int MemoryBytes => Events.MemoryBytes + (BytesPerMark * (Marks?.Count ?? 0));
 
         public LinkedListNode<OpenBatch> AsOpen { get; }
 

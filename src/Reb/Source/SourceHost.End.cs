@@ -53,9 +53,9 @@ public sealed partial class SourceHost
 
     private void BeginNewIncarnation(IEnumerable<ulong> again, in ClockReading now)
     {
-        var batches = again.Select(seq => _spool.Read(seq)).ToList();
+        var batches = again.Select(seq => _spool.ReadWithMarks(seq)).ToList();
         _beforeSpool = LastBatch - (ulong)batches.Count; // The last batch keeps its number.
-        _spool = OpenSpool(_spool.Incarnation, (ulong)batches.Count, now);
+        _spool = OpenSpool(_spool.Incarnation, (ulong)batches.Count, now, Marks.ToArray());
         (_newestAtOpen, _emptyUpTo, _query, _lostFrom, _heldBytes) = (0, 0, null, null, 0);
         (_waitsForPartner, _isOldCopy, _isTwin, _isLeaving, _endOfHold) = (false, false, false, false, null);
         _core = NewCore(_spool.Oldest, _spool.Newest);
@@ -63,8 +63,8 @@ public sealed partial class SourceHost
         Array.Clear(_reachable);
         foreach (var batch in batches)
         {
-            var message = InitialBuilder.Read(batch.Span);
-            Publish(message.Payload, message.Header.UnpackedLength, now, message.Header.Tenant);
+            var message = InitialBuilder.Read(batch.Initial.Span);
+            Publish(message.Payload, message.Header.UnpackedLength, now, message.Header.Tenant, batch.Marks);
         }
 
         OnLinkChange(now);

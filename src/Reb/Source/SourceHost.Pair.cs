@@ -1,4 +1,5 @@
 using Massif.Reb.Kernel;
+using Massif.Storage.Marks;
 
 namespace Massif.Reb.Source;
 
@@ -47,6 +48,9 @@ public sealed partial class SourceHost
         _core.Shared = Math.Max(_core.Shared, seq);
         return _spool.Read(seq);
     }
+
+    /// <summary>Returns the source marks that a stored batch advanced.</summary>
+    public SourceMark[] MarksOf(ulong seq) => Marks.Count == 0 ? [] : _spool.ReadWithMarks(seq).Marks;
 
     /// <summary>Returns the length of a stored INITIAL in bytes.</summary>
     public int StoredBytes(ulong seq) => _spool.BytesOf(seq);

@@ -6,6 +6,7 @@ using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Source;
@@ -128,6 +129,9 @@ public sealed partial class SourceHost
     /// <summary>Gets the trusted time of the last batch in the spool, nanoseconds since 1970 UTC; 0 if there is none.</summary>
     public long LastWallNanoseconds => _spool.LastWallNanoseconds;
 
+    /// <summary>Gets the source marks of the published batches, the adopted ones, and those of the other machine of a pair.</summary>
+    public MarkTable Marks => _spool.Marks;
+
     /// <summary>Gets the damage of the previous incarnation; null if there was none.</summary>
     public string? SpoolDamage => _spool.Damage;
 
@@ -191,14 +195,21 @@ public sealed partial class SourceHost
     /// <param name="unpackedLength">The length of the unpacked batch in bytes; equal to that of the payload if it is not packed.</param>
     /// <param name="now">The time.</param>
     /// <param name="tenant">The <see cref="BatchHeader.Tenant"/>.</param>
-    public ulong Publish(ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now, ushort tenant = 0)
+    /// <param name="marks">The source marks that the batch advances; null for none. They need <see cref="Feature.SourceMarks"/>.</param>
+    public ulong Publish(ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now, ushort tenant = 0, SourceMark[]? marks = null)
     {
         Invariant.Holds(payload.Length <= unpackedLength && unpackedLength <= _domain.Protocol.BatchBytesMax);
         var seq = NextSeq;
         Hold(payload.Length, now);
-        _spool.Append(seq, _initials.Build(Incarnation, seq, payload, unpackedLength, now, tenant), now.WallNanoseconds);
+        _spool.Append(seq, _initials.Build(Incarnation, seq, payload, unpackedLength, now, tenant), now.WallNanoseconds, marks);
         _batches.Add();
         return seq;
+    }
+
+    /// <summary>Stores source marks whose events the replicas have, although this spool does not know it.</summary>
+    public void AdoptMarks(ReadOnlySpan<SourceMark> marks)
+    {
+        if (_domain.Has(Feature.SourceMarks)) _spool.Adopt(marks);
     }
 
     /// <summary>Stores a part of the next batch, with a trusted time. It is never sent.</summary>
@@ -358,11 +369,11 @@ public sealed partial class SourceHost
         _ => Handlers.Find(envelope.Content, FeatureLevel) is not null,
     };
 
-    private Spool OpenSpool(ulong above, ulong moved, in ClockReading now) => new(
+    private Spool OpenSpool(ulong above, ulong moved, in ClockReading now, SourceMark[]? marks = null) => new(
         _parts.Disk,
         Spool.NameOf(_domain.Channels[_parts.Channel].Class),
         new(_parts.SpoolLimitBytes, _parts.StopAtFreePercent),
-        new(above, Math.Max((ulong)now.WallNanoseconds, _incarnationBeside + 1), _syncs, moved, _parts.Machine),
+        new(above, Math.Max((ulong)now.WallNanoseconds, _incarnationBeside + 1), _syncs, moved, _parts.Machine) { Marks = marks },
         _parts.Counters);
 
     [MemberNotNull(nameof(_parts), nameof(_domain), nameof(_sender), nameof(_receiver))]

@@ -1,8 +1,10 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Source;
@@ -31,6 +33,12 @@ internal sealed class Spool
 
     // A trusted time and events of the next batch, whose record replaces all parts before it.
     private const byte PartRecord = 5;
+
+    // The source marks that a batch advances, and then its INITIAL. A crash keeps both or neither.
+    private const byte MarkedBatchRecord = 6;
+
+    // All source marks when a file begins, because the files with their batches may go.
+    private const byte MarksRecord = 7;
     private const int ReachedLength = 16;
     /// <summary>Most bytes that are appended but not durable before the spool counts as full: 16 MiB.</summary>
     public const long UnsyncedBytesMax = 16 * 1024 * 1024;
@@ -49,7 +57,7 @@ internal sealed class Spool
     private readonly SpoolLimits _limits;
     private readonly SyncTickets _syncs;
     private readonly SpoolIndex _index = new();
-    private readonly Dictionary<ulong, ReadOnlyMemory<byte>> _messages = [];
+    private readonly Dictionary<ulong, (ReadOnlyMemory<byte> Initial, SourceMark[] Marks)> _messages = [];
     private readonly Queue<(ulong Seq, long Ticket, int Bytes)> _inMemory = new();
     private readonly Queue<(long Ticket, ulong Seq, long Bytes)> _tickets = new();
     private readonly Counters.Counter _bytes;
@@ -59,6 +67,7 @@ internal sealed class Spool
     private long _syncedTicket, _partTicket;
     private bool _newestHasBatches;
     private bool _hasHole;
+    private long _fileWithMarks; // The newest file in which the scan found all marks.
     private ulong _moved; // So many batches came from the previous incarnation.
 
     /// <summary>Opens the newest allowed incarnation if it is undamaged and had a batch. Otherwise creates a new one.</summary>
@@ -67,13 +76,19 @@ internal sealed class Spool
         (_disk, _limits, _syncs) = (disk, limits, choice.Syncs);
         _bytes = counters.Of($"massif_spool_bytes{{stream=\"{stream}\"}}");
         var fileBytes = FileBytes(disk, limits);
+        Marks = NewMarks(fileBytes);
         Incarnation = NewestIncarnation(disk, stream);
         var highest = StreamNames.Max(name => NewestIncarnation(disk, name)); // Ids of events do not name the stream.
         while (Incarnation > choice.Above)
         {
             _log = RecordLog.Open(disk, NameOf(stream, Incarnation), fileBytes);
             _log.Scan(Index);
-            if (_log.Damage.Count == 0 && !_hasHole && Newest > 0 && Newest >= _moved) return;
+            if (_log.Damage.Count == 0 && !_hasHole && Newest > 0 && Newest >= _moved)
+            {
+                if (_fileWithMarks != _log.NewestFile) WriteMarks(_log); // A crash can have cut them off.
+                return;
+            }
+
             if (_log.Damage.Count > 0 || _hasHole)
             {
                 counters.Of($"massif_spool_damaged_total{{stream=\"{stream}\"}}").Add();
@@ -89,6 +104,7 @@ internal sealed class Spool
         }
 
         Forget();
+        Marks.Advance(choice.Marks);
         Incarnation = choice.Next(highest);
         _log = RecordLog.Open(disk, NameOf(stream, Incarnation), fileBytes);
         _log.Roll(WriteReached); // Creates the file, so that the incarnation exists before its first batch.
@@ -110,6 +126,7 @@ internal sealed class Spool
     {
         (_disk, _limits, _syncs, Incarnation) = (disk, limits, syncs, incarnation);
         _bytes = counters.Of($"massif_spool_bytes{{stream=\"{stream}\"}}");
+        Marks = NewMarks(FileBytes(disk, limits));
         if (reached is not null) Delete(disk, stream, incarnation);
         _log = RecordLog.Open(disk, NameOf(stream, incarnation), FileBytes(disk, limits));
         if (reached is { } before)
@@ -146,6 +163,9 @@ internal sealed class Spool
 
     /// <summary>Gets the wall clock time of the newest batch or part, nanoseconds since 1970 UTC.</summary>
     public long LastWallNanoseconds { get; private set; }
+
+    /// <summary>Gets the source marks of all appended batches, also of the released ones.</summary>
+    public MarkTable Marks { get; }
 
     /// <summary>Gets the parts that follow the newest batch.</summary>
     public List<byte[]> OpenParts { get; } = [];
@@ -194,16 +214,27 @@ internal sealed class Spool
             disk.Delete(file);
     }
 
-    /// <summary>Appends the INITIAL of the next batch.</summary>
-    public void Append(ulong seq, byte[] initial, long wallNanoseconds)
+    /// <summary>Appends the INITIAL of the next batch, with the source marks that it advances.</summary>
+    public void Append(ulong seq, byte[] initial, long wallNanoseconds, SourceMark[]? marks = null)
     {
         Invariant.Holds(seq == Newest + 1);
         if (_log.NeedsRoll) _log.Roll(WriteReached);
-        Remember(seq, _log.Append(BatchRecord, initial), initial.Length, wallNanoseconds);
-        _messages.Add(seq, initial);
-        _inMemory.Enqueue((seq, _syncs.Last + 1, initial.Length));
-        _memoryBytes += initial.Length;
-        _turnBytes += initial.Length;
+        marks ??= [];
+        var address = marks is [] ? _log.Append(BatchRecord, initial) : _log.Append(MarkedBatchRecord, BatchMarks.Write(marks), initial);
+        Remember(seq, address, initial.Length, wallNanoseconds);
+        Marks.Advance(marks);
+        var bytes = initial.Length + (marks.Length * Unsafe.SizeOf<SourceMark>());
+        _messages.Add(seq, (initial, marks));
+        _inMemory.Enqueue((seq, _syncs.Last + 1, bytes));
+        _memoryBytes += bytes;
+        _turnBytes += bytes;
+    }
+
+    /// <summary>Stores source marks whose events are kept elsewhere.</summary>
+    public void Adopt(ReadOnlySpan<SourceMark> marks)
+    {
+        Marks.Advance(marks);
+        _turnBytes += WriteMarks(_log);
     }
 
     /// <summary>Appends a part of the next batch. It never begins a file, so all open parts are in the newest one, which stays.</summary>
@@ -259,13 +290,18 @@ internal sealed class Spool
     }
 
     /// <summary>Returns the INITIAL of a stored batch.</summary>
-    public ReadOnlyMemory<byte> Read(ulong seq)
+    public ReadOnlyMemory<byte> Read(ulong seq) => ReadWithMarks(seq).Initial;
+
+    /// <summary>Returns the INITIAL of a stored batch, and the source marks that it advanced.</summary>
+    public (ReadOnlyMemory<byte> Initial, SourceMark[] Marks) ReadWithMarks(ulong seq)
     {
         if (_messages.TryGetValue(seq, out var message)) return message;
-        var result = _log.Read(_index[seq].Address, out _, out var body);
+        var result = _log.Read(_index[seq].Address, out var kind, out var body);
         if (result == LogReadResult.Damaged) throw DiskFailedException.Changed(_log.Damage[^1]); // A lost batch cannot be sent.
         Invariant.Holds(result == LogReadResult.Read);
-        return body;
+        if (kind == BatchRecord) return (body, []);
+        Invariant.Holds(BatchMarks.TryRead(body, out var marks, out var initialAt));
+        return (body.AsMemory(initialAt), marks);
     }
 
     /// <summary>Returns the length of the INITIAL of a stored batch, in bytes.</summary>
@@ -302,6 +338,9 @@ internal sealed class Spool
     private static int FileBytes(IDisk disk, SpoolLimits limits) => (int)Math.Clamp(
         Math.Min(limits.Bytes, disk.TotalBytes) / 16, 64 * 1024, RecordLog.FileBytesDefault / 4);
 
+    // Every file repeats them, so they must leave most of it to the batches.
+    private static MarkTable NewMarks(int fileBytes) => new(Math.Min(MarkTable.DefaultCapacity, fileBytes / 2 / MarkList.MarkBytesMax));
+
     private void Index(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
     {
         if (kind == ReachedRecord && body.Length == ReachedLength)
@@ -323,6 +362,20 @@ internal sealed class Spool
         {
             LastWallNanoseconds = BinaryPrimitives.ReadInt64LittleEndian(body);
             OpenParts.Add(body[sizeof(long)..].ToArray());
+            return;
+        }
+
+        if (kind == MarksRecord && MarkList.TryDecode(body, out var all))
+        {
+            Marks.Advance(all);
+            _fileWithMarks = address.FileIndex;
+            return;
+        }
+
+        if (kind == MarkedBatchRecord && BatchMarks.TryRead(body, out var marks, out var initialAt))
+        {
+            Marks.Advance(marks);
+            Index(address, BatchRecord, body[initialAt..]);
             return;
         }
 
@@ -352,6 +405,14 @@ internal sealed class Spool
         BinaryPrimitives.WriteInt64LittleEndian(body.AsSpan(8), LastWallNanoseconds);
         log.Append(ReachedRecord, body);
         if (HeldAfter != ulong.MaxValue) WriteNumber(log, HeldRecord, HeldAfter); // The file with the first such record may go.
+        WriteMarks(log);
+    }
+
+    private int WriteMarks(RecordLog log)
+    {
+        var body = MarkList.Encode(Marks.ToArray());
+        if (body.Length > 0) log.Append(MarksRecord, body);
+        return body.Length;
     }
 
     private void Remember(ulong seq, RecordAddress address, int bytes, long wallNanoseconds)
@@ -367,7 +428,8 @@ internal sealed class Spool
     {
         _index.Clear();
         OpenParts.Clear();
-        (Newest, _moved, HeldAfter) = (0, 0, ulong.MaxValue);
+        Marks.Clear();
+        (Newest, _moved, _fileWithMarks, HeldAfter) = (0, 0, 0, ulong.MaxValue);
     }
 
     private void TrimMemory()
@@ -381,40 +443,4 @@ internal sealed class Spool
             _messages.Remove(first.Seq);
         }
     }
-}
-
-/// <summary>The limits at which a spool is full.</summary>
-/// <param name="Bytes">Size limit of its files, in bytes.</param>
-/// <param name="StopAtFreePercent">It is also full if less than this percentage of the file system is free.</param>
-internal readonly record struct SpoolLimits(long Bytes, int StopAtFreePercent);
-
-/// <summary>Determines which incarnation to open.</summary>
-/// <param name="Above">Only an incarnation above this number is opened; 0 for any.</param>
-/// <param name="New">The number for a new incarnation: nanoseconds since 1970 UTC.</param>
-/// <param name="Syncs">The syncs of the disk.</param>
-/// <param name="Moved">
-/// How many batches of the previous incarnation come into a new one first. Without all of them it does not count.
-/// </param>
-/// <param name="Machine">Which machine of a paired edge this is, 1 or 2; null if the edge has one machine.</param>
-internal readonly record struct IncarnationChoice(ulong Above, ulong New, SyncTickets Syncs, ulong Moved = 0, byte? Machine = null)
-{
-    /// <summary>
-    /// Returns the number of a new incarnation, when the disk has others up to <paramref name="highest"/>. The first machine of a pair uses
-    /// even numbers and the second one odd numbers, so they never publish different batches under one number (P4).
-    /// </summary>
-    public ulong Next(ulong highest)
-    {
-        var next = Math.Max(New, highest + 1);
-        return IsOf(next, Machine) ? next : next + 1;
-    }
-
-    /// <summary>Returns whether a machine of a pair uses this number. An edge with one machine uses all.</summary>
-    public static bool IsOf(ulong incarnation, byte? machine) => machine is null || (incarnation & 1) == machine - 1UL;
-}
-
-/// <summary>Numbers the syncs of one disk for all spools on it. Each sync makes everything durable that was appended before.</summary>
-internal sealed class SyncTickets
-{
-    /// <summary>Gets or sets the last ticket given to the disk.</summary>
-    public long Last { get; set; }
 }

@@ -1,6 +1,7 @@
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Source;
@@ -26,6 +27,9 @@ public sealed class SpoolCopy
 
     /// <summary>Gets how many batches wait here for the replicas.</summary>
     public ulong Waiting => Spool.Newest + 1 - Spool.Oldest;
+
+    /// <summary>Gets the source marks of its batches.</summary>
+    public MarkTable Marks => Spool.Marks;
 
     internal Spool Spool { get; }
 
@@ -64,12 +68,14 @@ public sealed class SpoolCopy
     }
 
     /// <summary>Adds the next batch. False if the bytes are not that batch: the other machine is faulty or has another version.</summary>
-    public bool TryAppend(ulong seq, ReadOnlyMemory<byte> initial)
+    public bool TryAppend(ulong seq, ReadOnlyMemory<byte> initial, SourceMark[] marks)
     {
-        if (initial.Length > RecordLog.BodyBytesMax || !InitialMessage.TryRead(initial.Span, out var message)) return false;
+        ArgumentNullException.ThrowIfNull(marks);
+        var bytes = initial.Length + (marks is [] ? 0 : sizeof(int) + ((long)marks.Length * MarkList.MarkBytesMax));
+        if (bytes > RecordLog.BodyBytesMax || !InitialMessage.TryRead(initial.Span, out var message)) return false;
         var instance = message.Header.Instance;
         if (instance.Incarnation != new StreamIncarnation(_stream, Incarnation) || instance.Seq != seq || seq != Newest + 1) return false;
-        Spool.Append(seq, initial.ToArray(), message.Header.WallNanoseconds);
+        Spool.Append(seq, initial.ToArray(), message.Header.WallNanoseconds, marks);
         return true;
     }
 

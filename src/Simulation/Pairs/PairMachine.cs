@@ -10,6 +10,7 @@ using Massif.Reb.Links;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Simulation.Pairs;
@@ -104,6 +105,10 @@ public sealed class PairMachine : IPartner, ILinks
         _asked.Add(_question, line);
         return line;
     }
+
+    /// <summary>Reads a line of a source that both machines can read.</summary>
+    public void Read(string line, SourceMark mark) =>
+        Step(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes($"<13>{line}")) { Mark = mark });
 
     /// <summary>The other machine runs another version of the program.</summary>
     public void HearOtherVersion() =>

@@ -26,33 +26,33 @@ internal sealed class SharedEdge : IDisposable
     private static readonly NodeIndex Self = TestDomain.Index("edge1");
 
     private readonly TestDomain _test = new();
-    private readonly HostDisk _disk = new();
     private readonly PairwiseKeys _keys;
+    private readonly string _inputs;
+    private readonly string _settings;
+    private HostDisk _disk = new();
     private uint _envelopes;
 
     /// <summary>Starts the edge. The rate is the quota of t1. The last input is for enrolled agents.</summary>
-    public SharedEdge(int tenants = 2, string settings = "", int? rate = null)
+    public SharedEdge(int tenants = 2, string settings = "", int? rate = null, int level = FeatureLevels.Level4)
     {
-        var plain = _test.Describe(featureLevel: FeatureLevels.Level4);
+        var plain = _test.Describe(featureLevel: level);
+        if (settings.Contains("channel: urgent", StringComparison.Ordinal)) plain = WithUrgentChannel(plain);
         var all = Enumerable.Range(1, tenants).Select(i => new DomainTenant((ushort)i, Invariant($"t{i}"))).ToList();
         all[0] = all[0] with { Quotas = new() { Rate = rate } };
-        Domain = DomainEdit.WithTenants(plain, all, Serving(plain, DomainTenant.All));
+        Domain = Feature.Tenants.IsAt(level) ? DomainEdit.WithTenants(plain, all, Serving(plain, DomainTenant.All)) : plain;
         var inputs = all.Select(one =>
             $"  - {{name: {one.Name}, protocol: udp, address: '127.0.0.1:514', tenant: {one.Name}}}\n");
-        var text = $"{settings}\nsyslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{string.Concat(inputs)}";
-        var errors = new ConfigErrors();
-        var options = EdgeOptions.Read(
-            YamlDocument.Parse("node.yaml", text + "agents: [{name: a, address: '127.0.0.1:1'}]", errors)!);
-        Assert.Empty(errors.Items);
+        _inputs = $"syslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{string.Concat(inputs)}";
+        _settings = settings;
         _keys = new(Domain, Self, _test.KeysOf("edge1").Agreement);
-        Host = new(options, Parts, Now);
+        Host = NewHost(settings);
         Host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), Now);
         Pass(50);
     }
 
     public DomainDescription Domain { get; private set; }
 
-    public EdgeHost Host { get; }
+    public EdgeHost Host { get; private set; }
 
     public FakeLinks Links { get; } = new FakeLinks().With([TestDomain.Index("core1")]);
 
@@ -68,6 +68,21 @@ internal sealed class SharedEdge : IDisposable
     public void Send(int input, string text, string app = "app") => Step(
         new(EdgeInputKind.Datagram, InputNumber: input,
             Bytes: Encoding.UTF8.GetBytes($"<13>1 - web-1 {app} 12 - - {text}"), Peer: Peer));
+
+    /// <summary>Kills the edge and starts it again, with the same settings or others.</summary>
+    public void Restart(string? settings = null)
+    {
+        _disk = _disk.Reopened();
+        Host = NewHost(settings ?? _settings);
+        Pass(50);
+    }
+
+    /// <summary>Tears the last record of the bulk spool, as a power cut can.</summary>
+    public void LoseLastBulkRecord()
+    {
+        var file = _disk.Files.Single(name => name.StartsWith("spool_bulk", StringComparison.Ordinal));
+        _disk.Truncate(file, _disk.LengthOf(file) - 1);
+    }
 
     public void Step(in EdgeInput input) => Host.Step(input, Now);
 
@@ -142,8 +157,21 @@ internal sealed class SharedEdge : IDisposable
         _test.Dispose();
     }
 
+    private static DomainDescription WithUrgentChannel(DomainDescription domain) => new(
+        domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo, domain.Nodes,
+        [.. domain.Channels, new("urgent", StreamClass.Urgent, ChannelPaths.Copies)], domain.Protocol, domain.FeatureLevel);
+
     private static List<DomainNode> Serving(DomainDescription domain, string tenant, params string[] draining) =>
         [.. domain.Nodes.Select(node => node.Index == Self ? node with { Serves = [tenant], Draining = draining } : node)];
+
+    private EdgeHost NewHost(string settings)
+    {
+        var errors = new ConfigErrors();
+        var text = $"{settings}\n{_inputs}agents: [{{name: a, address: '127.0.0.1:1'}}]";
+        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", text, errors)!);
+        Assert.Empty(errors.Items);
+        return new(options, Parts, Now);
+    }
 
     private void Advance(long nanoseconds) =>
         Now = Now with { Now = new(Now.Now.Nanoseconds + nanoseconds), WallNanoseconds = Now.WallNanoseconds + nanoseconds };

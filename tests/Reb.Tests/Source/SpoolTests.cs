@@ -2,6 +2,7 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Reb.Wire;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Tests.Source;
@@ -241,6 +242,60 @@ public sealed class SpoolTests
         log.Append(9, new byte[] { 1 });
         disk.Answer();
         Assert.Throws<StorageFormatException>(() => Open(disk.Reopened()));
+    }
+
+    [Fact]
+    public void Marks_outlast_the_files_of_their_batches()
+    {
+        var disk = new HostDisk();
+        var spool = Open(disk);
+        spool.Append(1, Initial(1, 100), 101, [new(7, 70), new(8, 80)]);
+        spool.Adopt([new(9, 90)]);
+        Append(spool, 10, length: 30_000);
+        spool.Append(12, Initial(12, 100), 112, [new(8, 81)]);
+        spool.EndTurn();
+        spool.OnSynced(disk.Answer()!.Value);
+        spool.Release(11);
+
+        var again = Open(disk.Reopened());
+
+        Assert.Single(disk.Files);
+        Assert.Equal([new(7, 70), new(9, 90), new(8, 81)], again.Marks.ToArray());
+        Assert.Equal(Initial(12, 100), again.Read(12).ToArray());
+        Assert.Equal([new SourceMark(8, 81)], again.ReadWithMarks(12).Marks);
+    }
+
+    [Fact]
+    public void Marks_that_a_crash_cut_off_the_start_of_a_file_are_written_again()
+    {
+        var disk = new HostDisk();
+        var spool = Open(disk);
+        spool.Append(1, Initial(1, 200_000), 101, [new(7, 70)]);
+        Append(spool, 1);
+        disk = disk.Reopened();
+        var newest = disk.Files.Max(StringComparer.Ordinal)!;
+        disk.Truncate(newest, disk.LengthOf(newest) - Initial(2, 100).Length - RecordLog.RecordOverheadBytes - 1);
+
+        Open(disk = disk.Reopened()).Release(1);
+
+        Assert.Single(disk.Files);
+        Assert.Equal(70, Open(disk.Reopened()).Marks.NumberOf(7));
+    }
+
+    [Fact]
+    public void A_damaged_spool_forgets_its_marks_so_that_its_lines_can_be_read_again()
+    {
+        var disk = new HostDisk();
+        var spool = Open(disk);
+        Append(spool, 1, length: 200_000);
+        spool.Append(2, Initial(2, 100), 102, [new(7, 70)]);
+        disk = disk.Reopened();
+        disk.Medium.Flip(disk.Files.Min(StringComparer.Ordinal)!, 1_000);
+
+        var again = Open(disk);
+
+        Assert.NotNull(again.Damage);
+        Assert.Equal(0, again.Marks.Count);
     }
 
     private static bool EndTurn(Spool spool)

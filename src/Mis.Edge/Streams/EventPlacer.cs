@@ -1,0 +1,52 @@
+using Massif.Events;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Marks;
+using Massif.Mis.Edge.Tenants;
+using Massif.Reb.Kernel;
+using Massif.Storage.Marks;
+
+namespace Massif.Mis.Edge;
+
+/// <summary>Puts finished events, with their marks, into the open batch of their stream and tenant.</summary>
+internal sealed class EventPlacer(EdgeStreams streams, TenantPauses pauses, RepeatFilter repeats)
+{
+    private readonly EncodedEvent _served = new(); // The draft of a served tenant, after the pipeline.
+
+    /// <summary>Gets or sets whether the spool has room for bulk events.</summary>
+    public bool Accepts { get; set; }
+
+    /// <summary>Gets or sets whether a bulk event was added although there was no room.</summary>
+    public bool Overflowed { get; set; }
+
+    /// <summary>Adds an event of the default channel that has passed no step.</summary>
+    public void AddBulk(TenantPath tenant, in EventView view, in SourceMark mark, long batchTime, in ClockReading now)
+    {
+        if (tenant.IsOwner) streams.Bulk.Add(view, batchTime, now, mark);
+        else if (pauses.Charge(tenant, now.Now)) streams.Bulk.AddServed(tenant.Number, view, batchTime, now, mark);
+    }
+
+    /// <summary>Adds the event of a message to the stream of its channel, unless that stream has it already.</summary>
+    public void AddOfMessage(TenantPath tenant, EventDraft draft, InputState input, in SourceMark mark, long batchTime, in ClockReading now)
+    {
+        if (!mark.IsSet) Add(tenant, draft, batchTime, now);
+        else if (streams.Of(draft.Channel).Source.Marks.Covers(mark)) input.Repeats.Add();
+        else Add(tenant, draft, batchTime, now, repeats.MayStore(mark, tenant.Pipeline) ? mark : default);
+    }
+
+    /// <summary>Adds an event to the stream of its channel.</summary>
+    public void Add(TenantPath tenant, EventDraft draft, long batchTime, in ClockReading now, in SourceMark mark = default)
+    {
+        var stream = streams.Of(draft.Channel);
+        Overflowed |= !Accepts && stream == streams.Bulk;
+        if (tenant.IsOwner)
+        {
+            if (stream != streams.Bulk) pauses.Charge(tenant, now.Now); // The cores pace only the bulk stream by credit.
+            stream.Add(draft, batchTime, now, mark);
+        }
+        else if (pauses.Charge(tenant, now.Now))
+        {
+            _served.Set(draft);
+            stream.AddServed(tenant.Number, _served.View, batchTime, now, mark);
+        }
+    }
+}
