@@ -205,6 +205,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
             case EdgeInputKind.Packed: break;
             case EdgeInputKind.Lost: _reports.OnLost(input, now); break;
             case EdgeInputKind.Gap: _reports.ReportGap(input, now); break;
+            case EdgeInputKind.Durable when input.IsAboutMarks: Modules.Marks.Await(input.Count, now.Now); break;
             case EdgeInputKind.Durable: _durability.AskOrDefer(input, now); break;
             case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input, now); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
@@ -339,7 +340,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// Returns the number of an <see cref="EdgeInputKind.Durable"/> whose answer is yes: a sync of the spool covers every event that was
     /// made before it. Call it at the end of each turn.
     /// </summary>
-    public bool TryTakeDurable(out long question) => _durability.TryTakeDurable(out question);
+    public bool TryTakeDurable(out long question) =>
+        _durability.TryTakeDurable(out question) || Modules.Marks.TryTakeAnswered(out question);
 
     /// <summary>Closes the open batch, so that no event is left behind when the node stops.</summary>
     public void Flush(in ClockReading now)

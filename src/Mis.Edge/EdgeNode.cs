@@ -222,6 +222,7 @@ public sealed partial class EdgeNode : INode
             _runtime.Counters)
         {
             Signer = new(config.Domain, config.Index, config.Keys.Signature),
+            WasRestored = RestoreMark.Read(config.Options.File) is not null,
             RestoredUpTo = RestoreMark.Read(config.Options.File) ?? 0,
         };
     }

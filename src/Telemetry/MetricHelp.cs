@@ -93,6 +93,8 @@ public static class MetricHelp
             new("massif_batches_lost_total", Edge, [], "Batches of this edge that were lost in a recovery of the domain."),
             new("massif_spool_damaged_total", Edge, ["stream"], "Spools found damaged at startup. The edge started a new incarnation."),
             new("massif_spool_lost_total", Edge, [], "Spools that lacked batches known to the cores. The edge started a new incarnation."),
+            new("massif_source_marks_unconfirmed_total", Edge, [],
+                "Starts at which the cores did not return the source marks in time. A restored edge then repeats lines."),
         ]),
         new("Paired edges",
         [

@@ -2,6 +2,7 @@ using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Fleet;
+using Massif.Mis.Core.Marks;
 using Massif.Mis.Core.Renewals;
 using Massif.Mis.Core.Topics;
 using Massif.Reb.Kernel;
@@ -31,6 +32,7 @@ public sealed class Replica
     private readonly ReplicatedState _state;
     private readonly Feed _feed;
     private readonly TenantWork? _work; // Null if no tenant owns an edge.
+    private readonly MarkProtocol? _marks; // Null below feature level 4.
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
@@ -75,6 +77,7 @@ public sealed class Replica
         if (TenantRates.IsUsedIn(parts.Domain)) Rates = Kernel.Add(new TenantRates(Kernel, Broadcast));
         if (TenantWork.IsUsedIn(parts.Domain)) _work = Kernel.Add(new TenantWork(Kernel, Broadcast, state.ScratchOfTenants!.Work));
         if (parts.Domain.Tenants.Count > 0) Full = Kernel.Add(new FullTenants(Kernel, Broadcast, ended?.Full));
+        if (parts.Domain.Has(Feature.SourceMarks)) _marks = Kernel.Add(new MarkProtocol(Kernel, Order.Core, ended?._marks));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);

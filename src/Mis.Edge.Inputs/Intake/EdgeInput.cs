@@ -81,6 +81,9 @@ public readonly record struct EdgeInput(
     /// <summary>Gets whether the sender of a <see cref="EdgeInputKind.Durable"/> waits after each message.</summary>
     public bool IsPrompt { get; init; }
 
+    /// <summary>Gets whether a <see cref="EdgeInputKind.Durable"/> waits until the host knows the marks of all stored events.</summary>
+    public bool IsAboutMarks { get; init; }
+
     /// <summary>Gets the input whose losses and datagrams a question with <see cref="NoInput"/> is about.</summary>
     public int LossInput { get; init; }
 

@@ -16,6 +16,7 @@ internal sealed partial class EdgeInputs : IDisposable
     private readonly ILogger _logger;
     private readonly (string Name, IInput Input)[] _inputs;
     private readonly Func<int, IInput> _make;
+    private readonly Func<int, Task> _marksKnown;
     private readonly InputLosses[] _losses;
     private readonly CancellationTokenSource _end = new();
     private readonly Func<bool> _holdsTurn;
@@ -35,6 +36,7 @@ internal sealed partial class EdgeInputs : IDisposable
         (_logger, _commands, _directory) = (shared.Logger, shared.Commands, shared.StateDirectory);
         (_holdsTurn, _options) = (holdsTurn, options);
         _losses = [.. options.Select((one, i) => new InputLosses(shared.Number + i, one.Name, gate, _directory, _logger))];
+        _marksKnown = i => gate.MarksKnown(shared.Number + i);
         _make = i => options[i].Create(shared with
         {
             Number = shared.Number + i,
@@ -102,6 +104,8 @@ internal sealed partial class EdgeInputs : IDisposable
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _end.Token);
             if (after is not null) await after.WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (_options[number].HasMarks)
+                await _marksKnown(number).WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (RunsInTurns(number))
             {
                 await RunInTurnAsync(number, end.Token);

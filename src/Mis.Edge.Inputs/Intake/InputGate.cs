@@ -243,6 +243,9 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <inheritdoc />
     public Task MessagesDurablePromptly(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsPrompt = true });
 
+    /// <summary>Completes when the host has the marks that the cores keep for it, or has given up waiting for them.</summary>
+    public Task MarksKnown(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsAboutMarks = true });
+
     /// <summary>The host answers a question of <see cref="Durable"/> or <see cref="MessagesDurable"/>.</summary>
     public void Answer(long question)
     {

@@ -22,6 +22,9 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
     /// <summary>Gets the most memory, in bytes, that the service can make the collector use.</summary>
     public abstract long MemoryBytes { get; }
 
+    /// <inheritdoc />
+    public override bool HasMarks => true;
+
     /// <summary>Returns whether secrets may be sent to an address.</summary>
     public static bool IsSafe(Uri url)
     {

@@ -37,6 +37,9 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     public NamedChannel? Ledger { get; init; }
 
     /// <inheritdoc />
+    public override bool HasMarks => true;
+
+    /// <inheritdoc />
     public override NamedChannel? Channel => Ledger;
 
     /// <summary>Gets which lines belong to one message; null if each line is one.</summary>

@@ -36,6 +36,9 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
     /// <summary>Gets which lines belong to one message; null if each line is one.</summary>
     internal LineRule? Lines { get; init; }
 
+    /// <inheritdoc />
+    public override bool HasMarks => true;
+
     /// <summary>Reads an entry of <c>edge.files</c>.</summary>
     public static FilesOptions Read(string name, YamlMap entry)
     {

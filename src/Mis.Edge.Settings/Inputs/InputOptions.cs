@@ -28,6 +28,9 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets whether it runs only on request, so that its silence is normal.</summary>
     public virtual bool IsOccasional => OnDemand is not null;
 
+    /// <summary>Gets whether its messages have source marks, so that it must not run before the edge knows which are stored.</summary>
+    public virtual bool HasMarks => false;
+
     /// <summary>Gets the channel to which it writes records of its own; null if there is none.</summary>
     public virtual NamedChannel? Channel => null;
 

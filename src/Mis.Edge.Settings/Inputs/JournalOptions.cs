@@ -20,6 +20,9 @@ public sealed record JournalOptions(string Name) : InputOptions(Name)
     /// <summary>Gets where reading begins at the first start.</summary>
     public FirstRead From { get; init; }
 
+    /// <inheritdoc />
+    public override bool HasMarks => true;
+
     /// <summary>Reads an entry of <c>edge.journal</c>.</summary>
     public static JournalOptions Read(string name, YamlMap entry)
     {

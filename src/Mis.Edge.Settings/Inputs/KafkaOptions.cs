@@ -56,6 +56,9 @@ public sealed partial record KafkaOptions(string Name, IReadOnlyList<HostPort> S
     /// <summary>Gets the timeout for connecting and for requests.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <inheritdoc />
+    public override bool HasMarks => true;
+
     /// <summary>Reads an entry of <c>edge.kafka</c>.</summary>
     public static KafkaOptions Read(string name, YamlMap entry)
     {

@@ -19,6 +19,9 @@ internal sealed record KubernetesOptions(ContainersOptions Common, string Direct
 
     private const string Account = "/var/run/secrets/kubernetes.io/serviceaccount/";
 
+    /// <inheritdoc />
+    public override bool HasMarks => true;
+
     public override NamedChannel? Channel => Common.Ledger;
 
     public static KubernetesOptions Read(string name, YamlMap entry)

@@ -25,6 +25,9 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     public bool IsForEnrolled { get; init; }
 
     /// <inheritdoc />
+    public override bool HasMarks => IsForEnrolled;
+
+    /// <inheritdoc />
     public override EventTransport Transport => IsForEnrolled ? EventTransport.Tls : base.Transport;
 
     /// <inheritdoc />

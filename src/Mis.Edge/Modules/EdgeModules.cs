@@ -21,6 +21,7 @@ public sealed class EdgeModules
         Commands = Add(new CommandModule(options, parts, streams.Bulk.Source, sources, enforcement, now));
         Fleet = Add(new FleetModule(parts, streams));
         Space = Add(new SpaceModule(parts));
+        Marks = Add(new MarkModule(parts, streams));
     }
 
     /// <summary>Gets the commands of the cores.</summary>
@@ -32,6 +33,8 @@ public sealed class EdgeModules
     internal QuietModule Quiet { get; }
 
     internal SpaceModule Space { get; }
+
+    internal MarkModule Marks { get; }
 
     internal Instant? NextDeadline
     {

@@ -123,7 +123,7 @@ public sealed class BroadcastSource
     /// are sent until enough replicas have reported that they know no later ones: without these replicas no later batch could have
     /// been decided. Otherwise new batches could get seqs that were used before (R0).
     /// </summary>
-    private ulong MayLeave =>
+    public ulong MayLeave =>
         _openedWith == 0 || (_heard.Count >= _quorums.Available && !HoldsNew) ? Newest : _openedWith;
 
     /// <summary>Returns the highest seq that a replica has reported as delivered and durable.</summary>

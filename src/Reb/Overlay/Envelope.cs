@@ -70,6 +70,15 @@ public enum EnvelopeContent : byte
 
     /// <summary>The tenants that must wait for room, from a replica to shared edges (R19). Requires feature level 4.</summary>
     FullTenants = 24,
+
+    /// <summary>A <see cref="Marks.MarkDeposit"/>, from an edge to replicas. This and the following require feature level 4.</summary>
+    MarkDeposit = 25,
+
+    /// <summary>A <see cref="Marks.MarkRequest"/>, from an edge to replicas.</summary>
+    MarkRequest = 26,
+
+    /// <summary>A <see cref="Marks.MarkResponse"/>, from a replica to an edge.</summary>
+    MarkResponse = 27,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>

@@ -11,6 +11,12 @@ public sealed partial class SourceHost
     /// <summary>Gets whether this machine continues its incarnation. Otherwise another one may have batches that it lacks.</summary>
     public bool OwnsIncarnation => !IsEnding && !HoldsNew;
 
+    /// <summary>Gets the number of the last batch that is durable and may be sent, so that no other batch can get its seq (R0).</summary>
+    public ulong LastFinalBatch => IsEnding ? 0 : _beforeSpool + _core.MayLeave;
+
+    /// <summary>Returns the seq of a batch of this incarnation, given its number (<see cref="LastBatch"/>).</summary>
+    public ulong SeqOf(ulong batch) => batch - _beforeSpool;
+
     /// <summary>Sends a body to all replicas over one path, if any of them can be reached. Each call takes another path.</summary>
     public void SendToReplicas(EnvelopeContent content, ReadOnlySpan<byte> body)
     {

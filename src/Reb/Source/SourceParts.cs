@@ -40,6 +40,9 @@ public sealed record SourceParts(
     /// <summary>Gets the highest incarnation that came from a backup. The lost disk may have used its later numbers (R0).</summary>
     public ulong RestoredUpTo { get; init; }
 
+    /// <summary>Gets whether the node was ever restored from a backup, with or without its spools.</summary>
+    public bool WasRestored { get; init; }
+
     /// <summary>Gets what signs for this node; null if nothing has to be signed.</summary>
     public StatementSigner? Signer { get; init; }
 

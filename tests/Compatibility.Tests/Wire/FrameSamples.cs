@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Domain;
 using Massif.Reb.Links;
+using Massif.Reb.Marks;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -125,6 +126,9 @@ internal sealed class FrameSamples : IDisposable
     private static List<FrameSample> Level4() =>
     [
         Sample("a promise", new PromiseBody(Stream.Number, 42, 99, true), one => one.ToBytes(), body => PromiseBody.Read(body)!.Value),
+        Sample("a deposit", new MarkDeposit(StreamClass.Bulk, 7, 42, [new(5, 99)]), one => one.ToBytes(), body => MarkDeposit.Read(body)!),
+        Sample("a request for marks", new MarkRequest(99, 5), one => one.ToBytes(), body => MarkRequest.Read(body)!.Value),
+        Sample("marks", new MarkResponse(99, StreamClass.Bulk, [new(5, 9)]), one => one.ToBytes(), body => MarkResponse.Read(body)!),
     ];
 
     private ImmutableArray<byte> Sign(int core, byte[] statement) =>

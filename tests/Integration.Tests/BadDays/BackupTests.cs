@@ -60,7 +60,7 @@ public sealed class BackupTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_restored_edge_goes_on_in_a_file_where_it_was()
+    public async Task A_restored_edge_goes_on_in_a_file_where_the_cores_have_last_seen_it()
     {
         Append(200);
         await AllAsync(It.Cores);
@@ -68,6 +68,8 @@ public sealed class BackupTests : IAsyncLifetime
         var isRead = $"\"Offset\":{new FileInfo(It.At("app.log")).Length},";
         await Wait.UntilAsync(() => File.Exists(position) && File.ReadAllText(position).Contains(isRead, StringComparison.Ordinal));
         await BackUpAsync("edge1", "--spool");
+        Append(100);
+        await AllAsync(It.Cores);
         await DestroyAndRestoreAsync("edge1");
         Append(50); // What was read twice would be delivered before them.
         await AllAsync(It.Cores);

@@ -89,11 +89,15 @@ internal sealed class SharedEdge : IDisposable
     public void Ask(int input, long question) => Step(new(EdgeInputKind.Durable, InputNumber: input, Count: question));
 
     /// <summary>Has a core report which tenants have no room.</summary>
-    public void ReportFull(string core, params ushort[] tenants)
+    public void ReportFull(string core, params ushort[] tenants) =>
+        Receive(core, EnvelopeContent.FullTenants, FullTenantsNotice.Build(tenants));
+
+    /// <summary>Passes on an envelope of a core.</summary>
+    public void Receive(string core, EnvelopeContent content, byte[] body)
     {
-        var (index, body) = (TestDomain.Index(core), FullTenantsNotice.Build(tenants));
+        var index = TestDomain.Index(core);
         using var keys = new PairwiseKeys(Domain, index, _test.KeysOf(core).Agreement);
-        var address = new EnvelopeAddress(index, 1, ++_envelopes, EnvelopeContent.FullTenants, 0, default);
+        var address = new EnvelopeAddress(index, 1, ++_envelopes, content, 0, default);
         var frame = Envelope.Build(address, [Self], Digest.Of(body), body, keys);
         Step(new(EdgeInputKind.Bus, HostInput.OfFrame(index, frame)));
         Pass(0);

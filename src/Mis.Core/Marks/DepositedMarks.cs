@@ -1,0 +1,129 @@
+using Massif.Domain;
+using Massif.Reb.Protocol;
+using Massif.Storage;
+using Massif.Storage.Marks;
+
+namespace Massif.Mis.Core.Marks;
+
+/// <summary>The source marks that edges have deposited with this core, in memory and in a log of their own (R20).</summary>
+/// <remarks>
+/// They are no replicated state: each edge repeats its marks, and takes back only what f + 1 cores report. A lost record causes
+/// duplicates at most, so nothing waits for this log, and damage is skipped.
+/// </remarks>
+internal sealed class DepositedMarks
+{
+    /// <summary>The marks of all streams together, which take at most 40 MiB. Each stream has an equal share.</summary>
+    public const int MarksMax = 4 * MarkTable.DefaultCapacity;
+
+    private const string Name = "marks";
+    private const int MinChangeBytes = 256 * 1024; // The log begins anew after changes of this size, or of the size of all marks.
+    private const int StreamBytes = sizeof(ushort) + 1;
+    private const byte EpochRecord = 1, MarksRecord = 2;
+
+    private readonly RecordLog _log;
+    private readonly SortedDictionary<(ushort Source, StreamClass Class), MarkTable> _tables = [];
+    private readonly SortedDictionary<(ushort Source, StreamClass Class), MarkTable> _unwritten = [];
+    private uint _epoch;
+    private long _snapshotBytes;
+
+    /// <summary>Opens the log.</summary>
+    /// <exception cref="StorageFormatException">It has another format version.</exception>
+    public DepositedMarks(IDisk disk, DomainDescription domain)
+    {
+        Share = ShareIn(domain);
+        _log = RecordLog.Open(disk, Name);
+        _log.Scan(Read);
+        ChangeDomain(domain);
+    }
+
+    /// <summary>Gets the most marks of one stream.</summary>
+    public int Share { get; private set; }
+
+    /// <summary>Gets whether <see cref="Write"/> has something to do.</summary>
+    public bool HasUnwritten => _unwritten.Count > 0;
+
+    /// <summary>Continues in an epoch. A restart may have dropped batches that were ordered, so their marks must go too.</summary>
+    public void ChangeDomain(DomainDescription domain)
+    {
+        if (domain.Epoch == _epoch) return;
+        (_epoch, Share) = (domain.Epoch, ShareIn(domain));
+        var edges = domain.Edges.Select(edge => edge.Index.Value).ToHashSet();
+        var kept = _tables.Where(one => domain.RestartedBy is null && edges.Contains(one.Key.Source)).ToList();
+        _tables.Clear();
+        foreach (var (stream, table) in kept) TableOf(_tables, stream).Advance(table.ToArray());
+        if (_log.Files > 0) BeginFile();
+    }
+
+    /// <summary>Returns the marks of a stream, the least recently advanced first.</summary>
+    public SourceMark[] Of(StreamId stream) => _tables.GetValueOrDefault((stream.Source, stream.Class))?.ToArray() ?? [];
+
+    /// <summary>Advances the marks of a stream.</summary>
+    public void Add(StreamId stream, ReadOnlySpan<SourceMark> marks)
+    {
+        var key = (stream.Source, stream.Class);
+        var table = TableOf(_tables, key);
+        foreach (ref readonly var mark in marks)
+            if (table.Advance(mark)) TableOf(_unwritten, key).Advance(mark);
+    }
+
+    /// <summary>Appends the marks that have advanced.</summary>
+    public void Write()
+    {
+        if (_log.Files == 0 || _log.TotalBytes - _snapshotBytes > Math.Max(MinChangeBytes, _snapshotBytes))
+        {
+            BeginFile();
+            return;
+        }
+
+        Append(_unwritten);
+        _unwritten.Clear();
+    }
+
+    private static int ShareIn(DomainDescription domain)
+    {
+        var streams = Math.Max(1, domain.Edges.Count) * Enum.GetValues<StreamClass>().Length;
+        return Math.Min(MarkTable.DefaultCapacity, MarksMax / streams);
+    }
+
+    private MarkTable TableOf(SortedDictionary<(ushort, StreamClass), MarkTable> tables, (ushort, StreamClass) stream)
+    {
+        if (!tables.TryGetValue(stream, out var table)) tables.Add(stream, table = new(Share));
+        return table;
+    }
+
+    private void BeginFile()
+    {
+        _log.Roll();
+        _log.Append(EpochRecord, BitConverter.GetBytes(_epoch));
+        Append(_tables);
+        _log.DropBefore(_log.NewestFile);
+        _unwritten.Clear();
+        _snapshotBytes = _log.TotalBytes;
+    }
+
+    private void Append(SortedDictionary<(ushort Source, StreamClass Class), MarkTable> tables)
+    {
+        foreach (var (stream, table) in tables)
+        {
+            byte[] head = [.. BitConverter.GetBytes(stream.Source), (byte)stream.Class];
+            _log.Append(MarksRecord, head, MarkList.Encode(table.ToArray()));
+        }
+    }
+
+    private void Read(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
+    {
+        if (kind == EpochRecord)
+        {
+            _epoch = BitConverter.ToUInt32(body);
+            _tables.Clear(); // All marks follow.
+        }
+        else if (kind == MarksRecord && MarkList.TryDecode(body[StreamBytes..], out var marks))
+        {
+            TableOf(_tables, (BitConverter.ToUInt16(body), (StreamClass)body[sizeof(ushort)])).Advance(marks);
+        }
+        else
+        {
+            throw new StorageFormatException($"The source marks have a record at {address} that this version cannot read.");
+        }
+    }
+}

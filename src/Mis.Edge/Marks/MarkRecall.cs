@@ -1,0 +1,87 @@
+using Massif.Domain;
+using Massif.Reb.Marks;
+using Massif.Reb.Overlay;
+using Massif.Reb.Protocol;
+using Massif.Reb.Source;
+
+namespace Massif.Mis.Edge.Marks;
+
+/// <summary>Asks the cores for the source marks of this edge, whose disk may be an old copy, before its inputs read (R20).</summary>
+/// <remarks>Inputs check marks against their sources when they start, so none is adopted after the wait has ended.</remarks>
+internal sealed class MarkRecall
+{
+    // Any start may be from a snapshot, but an edge must also read while the cores are away. Its sources keep their lines meanwhile.
+    private const int WaitMilliseconds = 10_000;
+
+    // After massif restore, duplicates are certain without the cores.
+    private const int RestoredWaitMilliseconds = 120_000;
+
+    private readonly SourceHost _source;
+    private readonly int _waitMilliseconds;
+    private readonly Queue<long> _questions = []; // One for each input.
+    private MarkVotes? _votes; // While it asks.
+    private Instant _nextRequest, _end;
+
+    /// <summary>Must be created before the first batch of this start.</summary>
+    public MarkRecall(SourceHost source, SourceParts parts)
+    {
+        _source = source;
+        var isSpoolNew = source.LastBatch == 0;
+        var isRestored = parts.WasRestored && (isSpoolNew || source.Incarnation.Number <= parts.RestoredUpTo);
+        _waitMilliseconds = isRestored ? RestoredWaitMilliseconds : WaitMilliseconds;
+        HasEnded = isSpoolNew && !isRestored;
+    }
+
+    /// <summary>Gets whether the inputs may read.</summary>
+    public bool HasEnded { get; private set; }
+
+    /// <summary>Gets when <see cref="EndTurn"/> is due.</summary>
+    public Instant? NextDeadline => _votes is null ? null : _nextRequest;
+
+    /// <summary>An input waits. The first one starts the requests.</summary>
+    public void Await(long question, SourceParts parts, Instant now)
+    {
+        _questions.Enqueue(question);
+        HasEnded |= !parts.Domain.Has(Feature.SourceMarks);
+        if (HasEnded || _votes is not null) return;
+        _end = now.PlusMilliseconds(_waitMilliseconds);
+        Ask(parts, now);
+    }
+
+    /// <summary>Returns the question of an input that may read.</summary>
+    public bool TryTakeAnswered(out long question)
+    {
+        question = 0;
+        return HasEnded && _questions.TryDequeue(out question);
+    }
+
+    /// <summary>Asks again, because the cores may be others.</summary>
+    public void ChangeDomain(SourceParts parts, Instant now)
+    {
+        if (_votes is not null) Ask(parts, now);
+    }
+
+    /// <summary>Repeats the request at once, because a core may have become reachable.</summary>
+    public void OnLinkUp(Instant now) => _nextRequest = now;
+
+    /// <summary>Counts the response of a core.</summary>
+    public void OnResponse(ReplicaId from, MarkResponse response) => _votes?.Add(from, response);
+
+    /// <summary>Repeats the request if that is due. Returns the responses once, when the wait ends.</summary>
+    public MarkVotes? EndTurn(Instant now)
+    {
+        if (_votes is not { } votes) return null;
+        if (votes.IsComplete || now >= _end)
+        {
+            (_votes, HasEnded) = (null, true);
+            return votes;
+        }
+
+        if (now < _nextRequest) return null;
+        _source.SendToReplicas(EnvelopeContent.MarkRequest, votes.Request.ToBytes());
+        _nextRequest = now.PlusMilliseconds(MarkRequest.RepeatMilliseconds);
+        return null;
+    }
+
+    private void Ask(SourceParts parts, Instant now) => (_votes, _nextRequest) = (new(parts.Domain.Quorums, parts.NextNonce()), now);
+}

@@ -1,0 +1,150 @@
+using System.Text;
+using Massif.Domain;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Tests.Tenants;
+using Massif.Reb.Marks;
+using Massif.Reb.Overlay;
+using Massif.Reb.Protocol;
+using Massif.Storage.Marks;
+
+namespace Massif.Mis.Edge.Tests.Marks;
+
+/// <summary>An edge deposits its source marks with the cores, and takes back those that f + 1 of them report (R20).</summary>
+public sealed class CoreMarksTests
+{
+    private const long Question = 77;
+    private const string Unconfirmed = "massif_source_marks_unconfirmed_total";
+    private static readonly UInt128 Origin = SourceMark.OriginOf("files", "a.log");
+
+    [Fact]
+    public void A_batch_deposits_its_marks_once_it_is_durable()
+    {
+        using var edge = new SharedEdge { Syncs = false };
+        Read(edge, 5);
+        edge.Pass(500);
+        Assert.Empty(Sent(edge, EnvelopeContent.MarkDeposit));
+
+        edge.Syncs = true;
+        edge.Pass(500);
+
+        var deposit = MarkDeposit.Read(Assert.Single(Sent(edge, EnvelopeContent.MarkDeposit)))!;
+        Assert.Equal((edge.Host.Source.Incarnation.Number, edge.Host.Source.NextSeq - 1), (deposit.Incarnation, deposit.Seq));
+        Assert.Equal([new(Origin, 5)], deposit.Marks);
+    }
+
+    [Fact]
+    public void A_spool_that_may_be_an_old_copy_deposits_no_marks_of_new_batches()
+    {
+        using var edge = Restarted();
+
+        Read(edge, 5);
+        edge.Pass(6_000);
+
+        Assert.Empty(Sent(edge, EnvelopeContent.MarkDeposit));
+    }
+
+    [Fact]
+    public void A_lost_deposit_is_repeated()
+    {
+        using var edge = new SharedEdge();
+        Read(edge, 5);
+        edge.Pass(500);
+        edge.Links.Sent.Clear();
+
+        edge.Pass(6_000);
+
+        Assert.Equal([new(Origin, 5)], MarkDeposit.Read(Sent(edge, EnvelopeContent.MarkDeposit)[0])!.Marks);
+    }
+
+    [Fact]
+    public void An_input_waits_for_three_cores_and_one_liar_hides_no_line()
+    {
+        using var edge = Restarted();
+        var nonce = Ask(edge);
+
+        Respond(edge, "core1", nonce, 1_000, 1_000);
+        Respond(edge, "core1", nonce, 2_000);
+        Respond(edge, "core2", nonce, 7);
+        Assert.Empty(edge.Answers());
+        Respond(edge, "core3", nonce, 6);
+
+        Assert.Equal([Question], edge.Answers());
+        Assert.Equal(7, edge.Host.StoredNumber(0, Origin));
+        Assert.Equal(0, edge.Counters.Of(Unconfirmed).Value);
+    }
+
+    [Fact]
+    public void Responses_to_another_request_do_not_count()
+    {
+        using var edge = Restarted();
+        var nonce = Ask(edge);
+
+        foreach (var core in new[] { "core1", "core2", "core3" }) Respond(edge, core, nonce + 1, 7);
+
+        Assert.Empty(edge.Answers());
+    }
+
+    [Fact]
+    public void Without_cores_an_input_starts_after_ten_seconds_and_later_responses_change_nothing()
+    {
+        using var edge = Restarted();
+        var nonce = Ask(edge);
+        edge.Pass(9_000);
+        Assert.Empty(edge.Answers());
+
+        edge.Pass(2_000);
+        foreach (var core in new[] { "core1", "core2", "core3" }) Respond(edge, core, nonce, 7);
+
+        Assert.Equal([Question], edge.Answers());
+        Assert.Equal(0, edge.Host.StoredNumber(0, Origin));
+        Assert.Equal(1, edge.Counters.Of(Unconfirmed).Value);
+    }
+
+    [Theory]
+    [InlineData(FeatureLevels.Level4, false)]
+    [InlineData(FeatureLevels.Level3, true)]
+    public void A_new_edge_and_one_without_the_feature_ask_nothing(int level, bool isRestarted)
+    {
+        using var edge = new SharedEdge(level: level);
+        if (isRestarted) edge.Restart();
+
+        edge.Step(new(EdgeInputKind.Durable, Count: Question) { IsAboutMarks = true });
+        edge.Pass(0);
+
+        Assert.Equal([Question], edge.Answers());
+        Assert.Empty(Sent(edge, EnvelopeContent.MarkRequest));
+    }
+
+    private static SharedEdge Restarted()
+    {
+        var edge = new SharedEdge();
+        edge.Restart();
+        edge.Step(new(EdgeInputKind.Bus, Reb.Kernel.HostInput.OfLinkUp(TestDomain.Index("core1"))));
+        return edge;
+    }
+
+    private static ulong Ask(SharedEdge edge)
+    {
+        edge.Step(new(EdgeInputKind.Durable, Count: Question) { IsAboutMarks = true });
+        edge.Pass(0);
+        return MarkRequest.Read(Sent(edge, EnvelopeContent.MarkRequest)[0])!.Value.Nonce;
+    }
+
+    private static void Respond(SharedEdge edge, string core, ulong nonce, params long[] numbers)
+    {
+        var bulk = new MarkResponse(nonce, StreamClass.Bulk, [.. numbers.Select(number => new SourceMark(Origin, number))]);
+        edge.Receive(core, EnvelopeContent.MarkResponse, bulk.ToBytes());
+        edge.Receive(core, EnvelopeContent.MarkResponse, new MarkResponse(nonce, StreamClass.Urgent, []).ToBytes());
+    }
+
+    private static void Read(SharedEdge edge, long number) =>
+        edge.Step(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes("<13>1 - web-1 app 12 - - a")) { Mark = new(Origin, number) });
+
+    private static List<byte[]> Sent(SharedEdge edge, EnvelopeContent content)
+    {
+        var bodies = new List<byte[]>();
+        foreach (var (_, frame) in edge.Links.Sent)
+            if (Envelope.TryOpen(frame.Span, out var envelope) && envelope.Content == content) bodies.Add(envelope.Body.ToArray());
+        return bodies;
+    }
+}

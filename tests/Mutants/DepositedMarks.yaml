@@ -1,0 +1,64 @@
+# Defects in the source marks that edges deposit with the cores.
+
+- name: 'R20: a deposit counts before its batch is ordered'
+  patches:
+    - file: src/Mis.Core/Marks/WaitingDeposits.cs
+      find: '>= deposit.Seq;'
+      replace: '+ 1 >= deposit.Seq;'
+  test: DepositedMarksTests.A_deposit_counts_only_when_its_own_batch_is_ordered
+
+- name: 'R20: a restart keeps the marks of dropped batches'
+  patches:
+    - file: src/Mis.Core/Marks/DepositedMarks.cs
+      find: 'domain.RestartedBy is null && '
+      replace: ''
+  test: DepositedMarksTests.An_epoch_keeps_the_marks_unless_it_restarts_the_domain
+
+- name: 'R20: an old spool deposits marks under seqs that were used'
+  patches:
+    - file: src/Reb/Source/SourceHost.Modules.cs
+      find: '_beforeSpool + _core.MayLeave'
+      replace: 'LastDurableBatch'
+  test: CoreMarksTests.A_spool_that_may_be_an_old_copy_deposits_no_marks_of_new_batches
+
+- name: 'R20: marks leave before their batch is durable'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkDepositor.cs
+      find: 'next.Batch <= source.LastFinalBatch'
+      replace: 'next.Batch <= source.LastBatch'
+  test: CoreMarksTests.A_batch_deposits_its_marks_once_it_is_durable
+
+- name: 'R20: a lost deposit is not repeated'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkDepositor.cs
+      find: '(_hasChanged, _isEmpty) = (true, false);'
+      replace: '(_hasChanged, _isEmpty) = (false, false);'
+  test: CoreMarksTests.A_lost_deposit_is_repeated
+
+- name: 'R20: one core decides a mark'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkVotes.cs
+      find: 'Skip(quorums.Faults)'
+      replace: 'Skip(0)'
+  test: CoreMarksTests.An_input_waits_for_three_cores_and_one_liar_hides_no_line
+
+- name: 'R20: a core votes twice for an origin'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkVotes.cs
+      find: 'one.Value.DistinctBy(mark => mark.Origin)'
+      replace: 'one.Value'
+  test: CoreMarksTests.An_input_waits_for_three_cores_and_one_liar_hides_no_line
+
+- name: 'R20: a replayed response counts'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkVotes.cs
+      find: 'response.Nonce != nonce || '
+      replace: ''
+  test: CoreMarksTests.Responses_to_another_request_do_not_count
+
+- name: 'R20: inputs wait for the cores for ever'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkRecall.cs
+      find: 'votes.IsComplete || now >= _end'
+      replace: 'votes.IsComplete || _end < default(Instant)'
+  test: CoreMarksTests.Without_cores_an_input_starts_after_ten_seconds_and_later_responses_change_nothing
