@@ -1,5 +1,3 @@
-using Akka.Actor;
-using Akka.Hosting;
 using Massif.Domain;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -26,7 +24,7 @@ public interface INode : IAsyncDisposable
 /// <param name="next">The description with which it goes on; null at the start of the process.</param>
 public delegate Task<INode> NodeStart(NodeSupervisor actors, SignedText? next);
 
-/// <summary>Runs a node in a Generic Host with its own actor system.</summary>
+/// <summary>Runs a node in a Generic Host.</summary>
 public sealed class NodeHost : IAsyncDisposable
 {
     /// <summary>Time limit for a node to end. systemd waits for 30 s, and an actor that hangs can take up to 10 s more.</summary>
@@ -54,38 +52,20 @@ public sealed class NodeHost : IAsyncDisposable
     /// </param>
     /// <param name="stopTimeMax">Time limit for its end; null for 20 s.</param>
     /// <exception cref="OperationCanceledException">A signal came before the start.</exception>
-    public static async Task<NodeHost> StartAsync(
-        string name, NodeStart start, ILogger logger, bool ownsProcess = false, TimeSpan? stopTimeMax = null)
-    {
-        var builder = Host.CreateEmptyApplicationBuilder(new());
-        builder.Services.Replace(ServiceDescriptor.Singleton<ILoggerFactory>(NullLoggerFactory.Instance)); // The node has its own log.
-        builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = stopTimeMax ?? StopTimeMax);
-        if (ownsProcess) builder.Services.AddSystemd();
-        else builder.Services.Replace(ServiceDescriptor.Singleton<IHostLifetime, NoSignals>());
-        builder.Services.AddAkka("massif", akka => akka
-            .AddHocon(ActorSettings.Config, HoconAddMode.Prepend)
-            .ConfigureLoggers(loggers =>
-            {
-                loggers.ClearLoggers();
-                loggers.AddLoggerFactory(new OneLogger(logger));
-            }));
-        builder.Services.AddSingleton(services => new NodeService(
-            (run, next) => start(new(services.GetRequiredService<ActorSystem>(), run == 0 ? name : $"{name}-{run}", logger), next),
-            services.GetRequiredService<IHostApplicationLifetime>()));
-        builder.Services.AddHostedService(services => services.GetRequiredService<NodeService>()); // After Akka, to stop before it.
-        var host = builder.Build();
-        var node = new NodeHost(host);
-        try
-        {
-            await host.StartAsync();
-            return node;
-        }
-        catch
-        {
-            await node.DisposeAsync();
-            throw;
-        }
-    }
+    public static Task<NodeHost> StartAsync(
+        string name, NodeStart start, ILogger logger, bool ownsProcess = false, TimeSpan? stopTimeMax = null) => HostAsync(
+        services => NodeActors.AddTo(services, logger),
+        (services, run, next) => start(NodeActors.CreateTree(services, run == 0 ? name : $"{name}-{run}", logger), next),
+        ownsProcess,
+        stopTimeMax);
+
+    /// <summary>Starts a node that has no epochs under a <see cref="TaskSupervisor"/>, without an actor system.</summary>
+    /// <param name="start">Starts the node.</param>
+    /// <param name="logger">Receives failures of its services.</param>
+    /// <param name="ownsProcess">Whether the node handles signals and tells systemd when it is ready.</param>
+    /// <exception cref="OperationCanceledException">A signal came before the start.</exception>
+    public static Task<NodeHost> StartWithoutActorsAsync(Func<INodeSupervisor, Task<INode>> start, ILogger logger, bool ownsProcess) =>
+        HostAsync(static _ => { }, (_, _, _) => start(new TaskSupervisor(logger, TimeProvider.System)), ownsProcess, stopTimeMax: null);
 
     /// <summary>Asks the node to stop, and returns at once.</summary>
     public void RequestStop() => _lifetime.StopApplication();
@@ -104,6 +84,36 @@ public sealed class NodeHost : IAsyncDisposable
 
     /// <inheritdoc />
     public async ValueTask DisposeAsync() => await StopAsync();
+
+    private static async Task<NodeHost> HostAsync(
+        Action<IServiceCollection> add,
+        Func<IServiceProvider, int, SignedText?, Task<INode>> start,
+        bool ownsProcess,
+        TimeSpan? stopTimeMax)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new());
+        builder.Services.Replace(ServiceDescriptor.Singleton<ILoggerFactory>(NullLoggerFactory.Instance)); // The node has its own log.
+        builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = stopTimeMax ?? StopTimeMax);
+        if (ownsProcess) builder.Services.AddSystemd();
+        else builder.Services.Replace(ServiceDescriptor.Singleton<IHostLifetime, NoSignals>());
+        add(builder.Services);
+        builder.Services.AddSingleton(services => new NodeService(
+            (run, next) => start(services, run, next),
+            services.GetRequiredService<IHostApplicationLifetime>()));
+        builder.Services.AddHostedService(services => services.GetRequiredService<NodeService>()); // After Akka, to stop before it.
+        var host = builder.Build();
+        var node = new NodeHost(host);
+        try
+        {
+            await host.StartAsync();
+            return node;
+        }
+        catch
+        {
+            await node.DisposeAsync();
+            throw;
+        }
+    }
 
     private async Task<bool> StopOnceAsync()
     {
@@ -160,20 +170,6 @@ public sealed class NodeHost : IAsyncDisposable
         {
             await _node!.DisposeAsync();
             _node = await start(run, next);
-        }
-    }
-
-    /// <summary>Writes messages of the actor system to the log of the node, under the name of the node.</summary>
-    private sealed class OneLogger(ILogger logger) : ILoggerFactory
-    {
-        public ILogger CreateLogger(string categoryName) => logger;
-
-        public void AddProvider(ILoggerProvider provider)
-        {
-        }
-
-        public void Dispose()
-        {
         }
     }
 }

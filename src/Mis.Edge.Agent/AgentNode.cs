@@ -17,7 +17,7 @@ public sealed partial class AgentNode : INode
     private const int Requests = 64;
 
     private readonly AgentOptions _options;
-    private readonly NodeSupervisor _actors;
+    private readonly INodeSupervisor _actors;
     private readonly ILogger _logger;
     private readonly CentralSlot _central = new();
     private readonly HostHandle<EdgeInput> _handle = new();
@@ -34,7 +34,7 @@ public sealed partial class AgentNode : INode
     private readonly CommandServices? _commands; // Null if the agent executes no commands.
     private readonly CommandConnection? _polls;
 
-    private AgentNode(AgentOptions options, NodeSupervisor actors, ILogger logger)
+    private AgentNode(AgentOptions options, INodeSupervisor actors, ILogger logger)
     {
         (_options, _actors, _logger) = (options, actors, logger);
         _diskInbox = _handle.AddInbox("disk", DiskAnswers);
@@ -83,11 +83,11 @@ public sealed partial class AgentNode : INode
 
     /// <summary>Starts an agent. The queue is opened before the first input.</summary>
     /// <param name="options">Its checked settings.</param>
-    /// <param name="actors">The tree of actors to which its parts are added.</param>
+    /// <param name="actors">The supervisor to which its parts are added.</param>
     /// <param name="logger">Its log.</param>
     /// <exception cref="IOException">An address or the data directory cannot be used.</exception>
     /// <exception cref="StorageFormatException">The queue has another format version.</exception>
-    public static async Task<INode> StartAsync(AgentOptions options, NodeSupervisor actors, ILogger logger)
+    public static async Task<INode> StartAsync(AgentOptions options, INodeSupervisor actors, ILogger logger)
     {
         ArgumentNullException.ThrowIfNull(options);
         var node = new AgentNode(options, actors, logger);

@@ -2,43 +2,39 @@ using Akka.Actor;
 
 namespace Massif.Hosting;
 
-/// <summary>Asks the actor of a host to process the accepted inputs and then to end.</summary>
-internal sealed record StopHost
+/// <summary>Runs a host as an actor.</summary>
+internal sealed class HostActor<TInput> : UntypedActor, IHostRunner
 {
-    /// <summary>The only one.</summary>
-    public static readonly StopHost Instance = new();
-}
-
-/// <summary>Runs a host: passes it the inputs from the mailbox, ends each turn, and handles its deadline.</summary>
-internal sealed class HostActor<TInput> : UntypedActor
-{
-    private const long ShortTurnNanoseconds = 2_000_000, UrgentNanoseconds = 10_000_000_000;
-
-    private readonly ISynchronousHost<TInput> _host;
-    private readonly Func<long> _clock;
     private readonly HostHandle<TInput> _handle;
+    private readonly HostLoop<TInput> _loop;
+    private readonly IActorRef _self;
     private readonly Action _tellDeadline;
     private Exception? _failure;
-    private bool _stopping;
-    private bool _pausesBulk;
-    private long? _turnEnds;
 
-    public HostActor(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle)
+    private HostActor(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle)
     {
-        (_host, _clock, _handle) = (host, clock, handle);
-        var self = Self;
-        _tellDeadline = () => self.Tell(DeadlineReached.Instance, ActorRefs.NoSender);
+        (_handle, _self) = (handle, Self);
+        _loop = new(host, clock, handle, this);
+        _tellDeadline = () => Tell(DeadlineReached.Instance);
     }
 
-    protected override void PreStart()
-    {
-        _handle.Attach(Self);
-        KeepDeadline();
-    }
+    /// <summary>Returns the properties of the actor for a host.</summary>
+    public static Props Of(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle) =>
+        Props.CreateBy(new Producer(() => new HostActor<TInput>(host, clock, handle)))
+            .WithDispatcher(ActorSettings.HostDispatcher)
+            .WithMailbox(ActorSettings.HostMailbox);
+
+    public void Tell(object message) => _self.Tell(message, ActorRefs.NoSender);
+
+    public void WakeIn(long? nanoseconds) => ((HostDispatcher)Context.Dispatcher).CallBackIn(nanoseconds, _tellDeadline);
+
+    public void End() => Context.Stop(_self);
+
+    protected override void PreStart() => _loop.Begin();
 
     protected override void PostStop()
     {
-        ((HostDispatcher)Context.Dispatcher).CallBackIn(null, _tellDeadline);
+        WakeIn(null);
         _handle.End(_failure);
     }
 
@@ -46,7 +42,7 @@ internal sealed class HostActor<TInput> : UntypedActor
     {
         try
         {
-            Handle(message);
+            _loop.Handle(message);
         }
         catch (Exception failure)
         {
@@ -55,76 +51,15 @@ internal sealed class HostActor<TInput> : UntypedActor
         }
     }
 
-    private void Handle(object message)
+    /// <summary>Creates the actor. A factory is needed, because the constructor takes objects of this process.</summary>
+    private sealed class Producer(Func<ActorBase> make) : IIndirectActorProducer
     {
-        switch (message)
+        public Type ActorType => typeof(HostActor<TInput>);
+
+        public ActorBase Produce() => make();
+
+        public void Release(ActorBase actor)
         {
-            case Input<TInput> input:
-                input.Inbox.Took();
-                Step(input);
-                break;
-            case TurnEnd:
-                EndTurn();
-                break;
-            case DeadlineReached:
-                break; // Causes a turn, at the end of which the clock is checked.
-            case StopHost:
-                _stopping = true;
-                _handle.Close();
-                break;
-            default:
-                Unhandled(message);
-                break;
         }
-    }
-
-    private void Step(Input<TInput> input)
-    {
-        if (_host.KeepsTurnsShort) _turnEnds ??= _clock() + ShortTurnNanoseconds;
-        _host.Step(in input.Value);
-        if (_host.WasUrgent) input.State.UrgentUntil = _clock() + UrgentNanoseconds;
-        input.State.IsBulk = _host.WasBulk && input.State.UrgentUntil <= _clock();
-        UpdatePause();
-        input.State.IsPaused = _pausesBulk && input.State.IsBulk;
-        if (_turnEnds is { } end && end <= _clock()) EndTurn();
-    }
-
-    private void EndTurn()
-    {
-        _turnEnds = null;
-        if (_host.NextDeadlineNanoseconds is { } deadline && deadline <= _clock()) _host.OnDeadline();
-        _host.EndTurn();
-        UpdatePause();
-        if (_stopping) StopWhenDrained();
-        else KeepDeadline();
-    }
-
-    // A sender without a backlog is not paused in advance, because its next input may be urgent.
-    private void UpdatePause()
-    {
-        if (_pausesBulk == (_host.PausesBulk && !_stopping)) return;
-        _pausesBulk = !_pausesBulk;
-        foreach (var inbox in _handle.Inboxes) inbox.State.IsPaused = _pausesBulk && inbox.State.IsBulk && inbox.Depth > 0;
-    }
-
-    private void KeepDeadline() =>
-        ((HostDispatcher)Context.Dispatcher).CallBackIn(_host.NextDeadlineNanoseconds - _clock(), _tellDeadline);
-
-    private void StopWhenDrained()
-    {
-        if (_handle.Inboxes.Any(inbox => !inbox.IsDrained))
-        {
-            Self.Tell(StopHost.Instance, ActorRefs.NoSender); // One more turn, because an accepted input may not have arrived yet.
-            return;
-        }
-
-        _host.Stop();
-        _host.EndTurn();
-        Context.Stop(Self);
-    }
-
-    private sealed class DeadlineReached
-    {
-        public static readonly DeadlineReached Instance = new();
     }
 }

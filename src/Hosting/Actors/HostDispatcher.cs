@@ -36,7 +36,7 @@ public sealed class HostDispatcher : MessageDispatcher
     internal HostDispatcher(MessageDispatcherConfigurator configurator)
         : base(configurator)
     {
-        Throughput = TurnQueue.InputsPerTurn + 1; // A complete turn, including its end.
+        Throughput = TurnEnd.InputsMax + 1; // A complete turn, including its end.
         _hasWork = () => !_work.IsEmpty || _stopping;
     }
 

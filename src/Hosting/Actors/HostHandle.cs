@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Massif.Hosting;
 
 /// <summary>Gives other threads access to the actor of a host: the inboxes of its senders, and its completion.</summary>
@@ -41,18 +39,10 @@ public sealed class HostHandle<TInput>
         }
     }
 
-    /// <summary>Returns the properties of the actor for a host.</summary>
-    /// <param name="host">The host; only the actor may call it from now on.</param>
-    /// <param name="clock">Monotonic time in nanoseconds, with the same origin as the host's deadline.</param>
-    internal Props Around(ISynchronousHost<TInput> host, Func<long> clock) =>
-        Props.CreateBy(new Producer(() => new HostActor<TInput>(host, clock, this)))
-            .WithDispatcher(ActorSettings.HostDispatcher)
-            .WithMailbox(ActorSettings.HostMailbox);
-
     internal void Tell(object message) => _actor.Tell(message);
 
-    /// <summary>Sets the actor and sends it the inputs that waited.</summary>
-    internal void Attach(IActorRef actor) => _actor.Attach(actor);
+    /// <summary>Sets how to reach the actor, and sends it the inputs that waited.</summary>
+    internal void Attach(Action<object> tell) => _actor.Attach(tell);
 
     /// <summary>Closes all inboxes, including those that are added later.</summary>
     internal void Close()
@@ -70,17 +60,5 @@ public sealed class HostHandle<TInput>
         Close();
         if (failure is null) _completion.TrySetResult();
         else _completion.TrySetException(failure);
-    }
-
-    /// <summary>Creates the actor. A factory is needed, because the constructor takes objects of this process.</summary>
-    private sealed class Producer(Func<ActorBase> make) : IIndirectActorProducer
-    {
-        public Type ActorType => typeof(HostActor<TInput>);
-
-        public ActorBase Produce() => make();
-
-        public void Release(ActorBase actor)
-        {
-        }
     }
 }

@@ -12,7 +12,7 @@ public interface ISynchronousHost<TInput>
     void Step(in TInput input);
 
     /// <summary>
-    /// Ends a turn of at most <see cref="TurnQueue.InputsPerTurn"/> inputs, with one flush and one sync for all of them.
+    /// Ends a turn of at most <see cref="TurnEnd.InputsMax"/> inputs, with one flush and one sync for all of them.
     /// </summary>
     void EndTurn();
 

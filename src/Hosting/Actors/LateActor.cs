@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Massif.Hosting;
 
 /// <summary>The address of an actor that may not exist yet. Messages wait here until it does; their senders limit their number.</summary>
@@ -7,31 +5,31 @@ internal sealed class LateActor
 {
     private readonly Queue<object> _early = [];
     private readonly Lock _gate = new();
-    private volatile IActorRef? _actor;
+    private volatile Action<object>? _tell;
 
     /// <summary>Sends a message, without waiting. Thread-safe.</summary>
     public void Tell(object message)
     {
-        if (_actor is { } actor)
+        if (_tell is { } tell)
         {
-            actor.Tell(message, ActorRefs.NoSender);
+            tell(message);
             return;
         }
 
         lock (_gate)
         {
-            if (_actor is null) _early.Enqueue(message);
-            else _actor.Tell(message, ActorRefs.NoSender);
+            if (_tell is null) _early.Enqueue(message);
+            else _tell(message);
         }
     }
 
-    /// <summary>Sets the actor and sends it the messages that waited.</summary>
-    public void Attach(IActorRef actor)
+    /// <summary>Sets how to reach the actor, and sends it the messages that waited.</summary>
+    public void Attach(Action<object> tell)
     {
         lock (_gate)
         {
-            while (_early.TryDequeue(out var message)) actor.Tell(message, ActorRefs.NoSender);
-            _actor = actor;
+            while (_early.TryDequeue(out var message)) tell(message);
+            _tell = tell;
         }
     }
 }

@@ -22,7 +22,11 @@ public sealed class Worker<TWork>
 
     private sealed class WorkerActor(LateActor address, Action<TWork> work) : UntypedActor
     {
-        protected override void PreStart() => address.Attach(Self);
+        protected override void PreStart()
+        {
+            var self = Self;
+            address.Attach(message => self.Tell(message, ActorRefs.NoSender));
+        }
 
         protected override void OnReceive(object message) => work((TWork)message);
     }

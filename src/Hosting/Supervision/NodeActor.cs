@@ -29,7 +29,7 @@ internal sealed record StartChild(string Name, Props Props, object Stop, Service
 /// A service that may be restarted has its own supervisor below this actor. So a failure that reaches this actor must not lead to a
 /// restart: the host has a broken invariant, or a necessary service has failed. The failed actor stays down, and the node ends.
 /// </remarks>
-internal sealed partial class NodeActor : ReceiveActor
+internal sealed class NodeActor : ReceiveActor
 {
     private readonly List<Child> _children = [];
     private readonly Dictionary<string, ServiceState> _services = new(StringComparer.Ordinal);
@@ -46,7 +46,7 @@ internal sealed partial class NodeActor : ReceiveActor
         (_completion, _logger) = (completion, logger);
         Receive<StartChild>(Start);
         Receive<RunBegan>(began => _services[began.Service].Begin(Now));
-        Receive<RunFailed>(Note);
+        Receive<RunFailed>(failed => _services[failed.Service].Fail(failed.Cause.Message, Now));
         Receive<GetServices>(_ => Sender.Tell(_services.Values.Select(service => service.Status(Now)).ToArray()));
         Receive<StopNode>(_ =>
         {
@@ -73,7 +73,7 @@ internal sealed partial class NodeActor : ReceiveActor
     private void Start(StartChild child)
     {
         if (_stopping) return;
-        if (child.Service is { } service) _services.Add(service.Name, new(service));
+        if (child.Service is { } service) _services.Add(service.Name, new(service, _logger));
         _children.Add(new(Context.Watch(Context.ActorOf(child.Props, Uri.EscapeDataString(child.Name))), child.Stop));
     }
 
@@ -91,35 +91,5 @@ internal sealed partial class NodeActor : ReceiveActor
         else _children[^1].Actor.Tell(_children[^1].Stop);
     }
 
-    private void Note(RunFailed failed)
-    {
-        if (_services[failed.Service].Fail(failed.Cause.Message, Now)) LogFailed(_logger, failed.Service, failed.Cause.Message);
-    }
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "{Service} failed: {Reason}; restarting it until it recovers")]
-    private static partial void LogFailed(ILogger logger, string service, string reason);
-
     private sealed record Child(IActorRef Actor, object Stop);
-
-    private sealed class ServiceState(Service service)
-    {
-        private long _runs;
-        private string? _error;
-        private TimeSpan? _runsSince;
-
-        public void Begin(TimeSpan now) => (_runs, _runsSince) = (_runs + 1, now);
-
-        /// <summary>Records a failure. Returns whether it should be logged.</summary>
-        public bool Fail(string reason, TimeSpan now)
-        {
-            var isNews = reason != _error || IsWell(now);
-            (_error, _runsSince) = (reason, null);
-            return isNews;
-        }
-
-        public ServiceStatus Status(TimeSpan now) =>
-            new(service.Name, Math.Max(0, _runs - 1), IsWell(now) ? null : _error, service.ShowsInHealth);
-
-        private bool IsWell(TimeSpan now) => now - _runsSince >= (service.Restart?.WellAfter ?? TimeSpan.Zero);
-    }
 }

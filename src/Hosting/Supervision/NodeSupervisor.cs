@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Massif.Hosting;
 
 /// <summary>The tree of a node's actors: its host, and the services beside it.</summary>
-public sealed class NodeSupervisor
+public sealed class NodeSupervisor : INodeSupervisor
 {
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly IActorRef _node;
@@ -20,19 +20,14 @@ public sealed class NodeSupervisor
         _node = system.ActorOf(Props.Create(() => new NodeActor(completion, logger)), Uri.EscapeDataString(name));
     }
 
-    /// <summary>
-    /// Gets the completion of the node. It fails with an error that must not lead to a restart, such as a broken invariant.
-    /// </summary>
+    /// <inheritdoc />
     public Task Completion => _completion.Task;
 
-    /// <summary>Starts the host.</summary>
-    /// <param name="handle">Its inboxes.</param>
-    /// <param name="host">The host; only its actor may call it from now on.</param>
-    /// <param name="clock">Monotonic time in nanoseconds, with the same origin as the host's deadline.</param>
+    /// <inheritdoc />
     public void Start<TInput>(HostHandle<TInput> handle, ISynchronousHost<TInput> host, Func<long> clock)
     {
         ArgumentNullException.ThrowIfNull(handle);
-        _node.Tell(new StartChild("host", handle.Around(host, clock), StopHost.Instance, null));
+        _node.Tell(new StartChild("host", HostActor<TInput>.Of(host, clock, handle), StopHost.Instance, null));
     }
 
     /// <summary>Starts an actor that works for the host. Start it before the host, so that it stops after it.</summary>
@@ -49,17 +44,17 @@ public sealed class NodeSupervisor
         return worker;
     }
 
-    /// <summary>Starts a service.</summary>
+    /// <inheritdoc />
     public void Start(Service service)
     {
         ArgumentNullException.ThrowIfNull(service);
         _node.Tell(new StartChild(service.Name, ServiceActor.Of(service), StopService.Instance, service));
     }
 
-    /// <summary>Returns the state of all services.</summary>
+    /// <inheritdoc />
     public Task<ServiceStatus[]> StatusAsync(CancellationToken cancel) => _node.Ask<ServiceStatus[]>(GetServices.Instance, cancel);
 
-    /// <summary>Stops everything in the reverse order of its start. Accepted inputs of the host are still processed.</summary>
+    /// <inheritdoc />
     public async Task StopAsync()
     {
         var ended = _node.WatchAsync();

@@ -1,21 +1,26 @@
 using System.Diagnostics;
+using Akka.Actor;
 using Akka.TestKit.Xunit2;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Hosting.Tests;
 
-/// <summary>A host in its actor: senders served in turn, turns of limited length, the deadline, and the end.</summary>
-public sealed class HostActorTests : TestKit
+public sealed class HostActorTests() : HostRunnerTests(system => new NodeSupervisor(system, "node", NullLogger.Instance));
+
+public sealed class HostThreadTests() : HostRunnerTests(_ => new TaskSupervisor(NullLogger.Instance, TimeProvider.System));
+
+/// <summary>A host in its actor or thread: senders served in turn, turns of limited length, the deadline, and the end.</summary>
+public abstract class HostRunnerTests : TestKit
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
 
     private readonly RecordingHost _host = new();
     private readonly HostHandle<int> _handle = new();
-    private readonly NodeSupervisor _node;
+    private readonly INodeSupervisor _node;
     private long _now;
 
-    public HostActorTests()
-        : base(ActorSettings.Config) => _node = new(Sys, "node", NullLogger.Instance);
+    protected HostRunnerTests(Func<ActorSystem, INodeSupervisor> create)
+        : base(ActorSettings.Config) => _node = create(Sys);
 
     [Fact]
     public async Task A_sender_that_floods_delays_another_by_one_input_only()
