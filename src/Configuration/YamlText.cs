@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
 namespace Massif.Configuration;
@@ -7,6 +9,8 @@ namespace Massif.Configuration;
 /// <summary>Writes values back as YAML, for programs that change a part of a text that people also edit. Comments are not kept.</summary>
 public static partial class YamlText
 {
+    private static readonly YamlJson Json = new(new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+
     /// <summary>Returns the text of a map; <paramref name="changed"/> has keys with new values, null for those to leave out.</summary>
     /// <param name="map">The map.</param>
     /// <param name="indent">Spaces before each line but the first.</param>
@@ -26,7 +30,7 @@ public static partial class YamlText
     public static string Value(string text) => Plain().IsMatch(text) ? text : Quoted(text);
 
     /// <summary>Returns a text as a value in quotes, which is a text for every reader.</summary>
-    public static string Quoted(string text) => JsonSerializer.Serialize(text, YamlJson.Options);
+    public static string Quoted(string text) => JsonSerializer.Serialize(text, Json.String);
 
     private static string Of(YamlNode node, int indent) => node switch
     {
@@ -54,11 +58,5 @@ public static partial class YamlText
     private static partial Regex Plain();
 }
 
-internal static class YamlJson
-{
-    public static JsonSerializerOptions Options { get; } = new()
-    {
-        Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        TypeInfoResolver = new System.Text.Json.Serialization.Metadata.DefaultJsonTypeInfoResolver(),
-    };
-}
+[JsonSerializable(typeof(string))]
+internal sealed partial class YamlJson : JsonSerializerContext;

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Serialization;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -11,6 +12,10 @@ namespace Massif.Mis.Edge.Agent;
 /// <remarks><c>Epoch</c> and <c>Version</c> are the fleet's state when the token was created; 0 if they are unknown.</remarks>
 internal sealed record AgentEnrollment(string Name, string Edge, string Group, string Token, uint Epoch = 0, long Version = 0)
 {
+    private static readonly RecordJson Json = new(EnrollmentJson.Default);
+
+    public static AgentEnrollment? TryRead(ReadOnlySpan<byte> json) => Json.TryRead<AgentEnrollment>(json);
+
     public static AgentEnrollment Of(string name, AgentToken token)
     {
         var version = token.Since == AgentToken.UnknownVersion ? 0 : token.Since;
@@ -19,7 +24,12 @@ internal sealed record AgentEnrollment(string Name, string Edge, string Group, s
 
     /// <summary>Returns whether the token is newer than a manifest. A recovery can lower the version, but raises the epoch.</summary>
     public bool IsAfter(FleetManifest manifest) => (Epoch, Version).CompareTo((manifest.Epoch, manifest.Version)) > 0;
+
+    public string ToJson() => Json.Write(this);
 }
+
+[JsonSerializable(typeof(AgentEnrollment))]
+internal sealed partial class EnrollmentJson : JsonSerializerContext;
 
 /// <summary>The key of an enrolled agent, and the descriptions by which it recognizes its edge. Files are read on first use.</summary>
 internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enrollment)
@@ -43,7 +53,7 @@ internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enroll
     /// <summary>Returns null if the agent is not enrolled.</summary>
     /// <exception cref="IOException">The record cannot be read.</exception>
     public static AgentIdentity? Load(string data) => Path.Combine(FolderOf(data), RecordFile) is var file && File.Exists(file)
-        ? new(data, ApiJson.TryRead<AgentEnrollment>(File.ReadAllBytes(file)) ?? throw Corrupt(file))
+        ? new(data, AgentEnrollment.TryRead(File.ReadAllBytes(file)) ?? throw Corrupt(file))
         : null;
 
     public static string FolderOf(string data) => Path.Combine(data, "enrollment");
@@ -51,7 +61,8 @@ internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enroll
     public string At(string file) => Path.Combine(FolderOf(dataDirectory), file);
 
     public FleetCertificate? ReadManifest() => At(ManifestFile) is var file && File.Exists(file)
-        ? ApiJson.TryRead<FleetCertificate>(File.ReadAllBytes(file)) ?? throw new IOException($"{file} is corrupt; delete it")
+        ? FleetJson.Records.TryRead<FleetCertificate>(File.ReadAllBytes(file))
+            ?? throw new IOException($"{file} is corrupt; delete it")
         : null;
 
     [SuppressMessage("Security", "CA5359", Justification = "A replaced edge must first show the descriptions that lead to its key.")]

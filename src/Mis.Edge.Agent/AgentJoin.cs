@@ -113,7 +113,7 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
                         return $"this machine is enrolled as {agent.Name} in the group {agent.Group}; retire that agent first";
                     // A manifest of another domain or from before a restore could be ahead of every true one.
                     if (_identity.ReadManifest()?.IsValidIn(domain.Current) == false) File.Delete(_identity.At(AgentIdentity.ManifestFile));
-                    AtomicFile.Write(_identity.At(AgentIdentity.RecordFile), ApiJson.Write(_identity.Enrollment));
+                    AtomicFile.Write(_identity.At(AgentIdentity.RecordFile), _identity.Enrollment.ToJson());
                     return null;
                 default: return response.Error ?? "invalid response";
             }

@@ -87,7 +87,7 @@ internal sealed partial class CommandConnection(
     private async Task PollFleetAsync(PollSession session, AgentIdentity identity, CancellationToken cancel)
     {
         _group ??= new(identity.Enrollment, identity.ReadManifest()?.Manifest, certificate =>
-            AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), ApiJson.Write(certificate)));
+            AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), FleetJson.Records.Write(certificate)));
         var own = Central.Report();
         if (own is not null && _stuck is not null) own = own with { Rejected = null, Error = _stuck };
         var status = identity.IsEdge(session.Stream) ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), own) : null;

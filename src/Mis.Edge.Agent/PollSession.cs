@@ -37,7 +37,8 @@ internal sealed class PollSession(Stream stream)
     }
 
     public async Task<AgentResponse> PollAsync(AgentPoll poll, CancellationToken cancel) =>
-        AgentResponse.Read(await RequestAsync(Encoding.UTF8.GetBytes(ApiJson.Write(poll)), cancel)) ?? throw ErrorOf("invalid response"u8);
+        AgentResponse.Read(await RequestAsync(Encoding.UTF8.GetBytes(FleetJson.Records.Write(poll)), cancel))
+        ?? throw ErrorOf("invalid response"u8);
 
     /// <summary>Reads one frame, <c>TXNR SP COMMAND SP DATALEN [SP DATA] LF</c>, and returns its data.</summary>
     /// <exception cref="IOException">It is malformed or too long, or the session has ended.</exception>

@@ -1,5 +1,3 @@
-using System.Collections;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -10,15 +8,7 @@ namespace Massif.Contracts;
 public static class ApiJson
 {
     /// <summary>Gets the options: snake_case names, no nulls, and only the escapes that JSON requires.</summary>
-    public static JsonSerializerOptions Options { get; } = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        RespectNullableAnnotations = true,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false) },
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { RejectIncomplete } },
-    };
+    public static JsonSerializerOptions Options { get; } = CreateOptions();
 
     /// <summary>Returns a record as JSON.</summary>
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, Options);
@@ -41,19 +31,10 @@ public static class ApiJson
     public static T? TryRead<T>(JsonElement? json)
         where T : class => json is { } value ? TryRead<T>(System.Runtime.InteropServices.JsonMarshal.GetRawUtf8Value(value)) : null;
 
-    /// <summary>The serializer alone accepts a missing property and a null in a list, even where the type forbids null.</summary>
-    private static void RejectIncomplete(JsonTypeInfo type)
+    private static JsonSerializerOptions CreateOptions()
     {
-        if (type.Kind != JsonTypeInfoKind.Object) return;
-        foreach (var property in type.Properties)
-            property.IsRequired |= property.AssociatedParameter is { IsNullable: false, HasDefaultValue: false };
-        var lists = type.Properties.Where(property => property.Get is not null && property.PropertyType != typeof(string)
-            && property.PropertyType.IsAssignableTo(typeof(IEnumerable))).ToList();
-        if (lists.Count == 0) return;
-        type.OnDeserialized = record =>
-        {
-            if (lists.Find(list => list.Get!(record) is IEnumerable items && items.Cast<object?>().Contains(null)) is { } broken)
-                throw new JsonException($"{broken.Name} contains null.");
-        };
+        var options = RecordJson.OptionsFor(new DefaultJsonTypeInfoResolver());
+        options.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false));
+        return options;
     }
 }

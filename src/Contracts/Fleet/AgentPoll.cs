@@ -33,8 +33,8 @@ public sealed record AgentResponse(
 
     /// <summary>Reads what <see cref="ToBytes"/> returned; null if it is something else.</summary>
     public static AgentResponse? Read(ReadOnlySpan<byte> data) =>
-        data.StartsWith(Prefix) ? ApiJson.TryRead<AgentResponse>(data[Prefix.Length..]) : null;
+        data.StartsWith(Prefix) ? FleetJson.Records.TryRead<AgentResponse>(data[Prefix.Length..]) : null;
 
     /// <summary>Returns the data of the RELP response.</summary>
-    public byte[] ToBytes() => [.. Prefix, .. Encoding.UTF8.GetBytes(ApiJson.Write(this))];
+    public byte[] ToBytes() => [.. Prefix, .. Encoding.UTF8.GetBytes(FleetJson.Records.Write(this))];
 }

@@ -27,7 +27,7 @@ public sealed record FleetManifest(uint Epoch, long Version, IReadOnlyList<Manif
         target?.Split('/') is not ["edge", var id] || id == edge?.Id;
 
     /// <summary>Returns the bytes that a core signs.</summary>
-    public byte[] Statement() => [StatementKind, .. SHA256.HashData(Encoding.UTF8.GetBytes(ApiJson.Write(this)))];
+    public byte[] Statement() => [StatementKind, .. SHA256.HashData(Encoding.UTF8.GetBytes(FleetJson.Records.Write(this)))];
 
     /// <summary>Returns whether it replaces another. A recovery can lower the version, but raises the epoch.</summary>
     public bool IsAfter(FleetManifest? other) => other is null || (Epoch, Version).CompareTo((other.Epoch, other.Version)) > 0;

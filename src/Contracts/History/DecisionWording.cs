@@ -9,15 +9,18 @@ namespace Massif.Contracts;
 /// <param name="Render">Returns the line for a change in the history; null if the code belongs to another kind.</param>
 public sealed record DecisionWording(string Kind, Func<string, ConfigErrors, IEnumerable<string>?> Preview, Func<Change, string?> Render)
 {
-    private static readonly Lazy<DecisionWording[]> Declared = new(() =>
-    [
-        .. typeof(DecisionWording).Assembly.GetTypes().SelectMany(type => type.GetProperties(BindingFlags.Public | BindingFlags.Static))
-            .Where(property => property.PropertyType == typeof(DecisionWording))
-            .Select(property => (DecisionWording)property.GetValue(null)!),
-    ]);
+    // An agent shows only commands, which are not declared in this way, and its program cannot list its types.
+    private static readonly Lazy<DecisionWording[]> Declared = new(() => AgentProgram.IsRunning ? [] : FindDeclared());
 
     /// <summary>Returns the wording of a kind; null if it declares none.</summary>
     public static DecisionWording? Find(string kind) => Declared.Value.SingleOrDefault(wording => wording.Kind == kind);
 
     internal static string? Of(Change change) => Declared.Value.Select(one => one.Render(change)).FirstOrDefault(line => line is not null);
+
+    private static DecisionWording[] FindDeclared() =>
+    [
+        .. typeof(DecisionWording).Assembly.GetTypes().SelectMany(type => type.GetProperties(BindingFlags.Public | BindingFlags.Static))
+            .Where(property => property.PropertyType == typeof(DecisionWording))
+            .Select(property => (DecisionWording)property.GetValue(null)!),
+    ];
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Massif.Events;
 
@@ -22,8 +23,8 @@ public static class PodLabels
 
     /// <summary>Returns a comma and the JSON member for a label.</summary>
     public static string Member(string name, string value) => $",\"{name}\":" + (name == Chosen && value is ['[', '"', .. var all, '"', ']']
-        ? JsonSerializer.Serialize(all.Split("\",\""))
-        : JsonSerializer.Serialize(value));
+        ? JsonSerializer.Serialize(all.Split("\",\""), LabelJson.Default.StringArray)
+        : JsonSerializer.Serialize(value, LabelJson.Default.String));
 
     /// <summary>Adds the members to the JSON object of an event.</summary>
     public static string AddTo(string json)
@@ -36,3 +37,6 @@ public static class PodLabels
         return json;
     }
 }
+
+[JsonSerializable(typeof(string[]))]
+internal sealed partial class LabelJson : JsonSerializerContext;

@@ -72,7 +72,7 @@ internal sealed partial class CentralService(
         {
             var bytes = Stored.Read();
             if (bytes is not null)
-                _wanted = ApiJson.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
+                _wanted = CentralRevision.Json.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
             _isKnown = bytes is not null || (Enrollment is null && !IsSuccessor);
             if (!_isKnown)
                 intake.Hold($"inputs paused until {(host.IsEdge ? "the cores have sent the" : FromEdge)} central configuration");
@@ -136,7 +136,7 @@ internal sealed partial class CentralService(
             if (Current.Inputs.Any(one => one.Value.Listens is not null && !next.Inputs.ContainsKey(one.Key))
                 && intake.Accepting is var room && await Task.WhenAny(room, Task.Delay(RoomMs, cancel)) != room)
                 return "the spool or queue is full, so a listener cannot close without loss";
-            Stored.Write(Encoding.UTF8.GetBytes(ApiJson.Write(_wanted)));
+            Stored.Write(Encoding.UTF8.GetBytes(CentralRevision.Json.Write(_wanted)));
         }
         catch (Exception failure)
         {

@@ -1,9 +1,16 @@
+using System.Text.Json.Serialization;
 using Massif.Contracts;
 
 namespace Massif.Mis.Edge.Inputs.Central;
 
 /// <summary>A verified revision of a node's central configuration. Revision 0 with empty text means that it has none.</summary>
-internal sealed record CentralRevision(long Number, string Text);
+internal sealed record CentralRevision(long Number, string Text)
+{
+    public static RecordJson Json { get; } = new(CentralJson.Default);
+}
+
+[JsonSerializable(typeof(CentralRevision))]
+internal sealed partial class CentralJson : JsonSerializerContext;
 
 /// <summary>Passes central configurations from the thread that receives them to the one that applies them, and the result back.</summary>
 internal sealed class CentralSlot

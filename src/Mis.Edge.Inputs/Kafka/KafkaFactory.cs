@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Inputs.Kafka;
@@ -7,5 +8,7 @@ internal sealed class KafkaFactory(KafkaOptions options) : IInputFactory
 {
     public long MemoryBytes => KafkaSettings.MemoryBytes;
 
-    public IInput Create(InputContext context) => new KafkaInput(options, context);
+    public IInput Create(InputContext context) => AgentProgram.IsRunning
+        ? throw new IOException($"the Kafka input {options.Name} needs librdkafka, which only the package massif includes")
+        : new KafkaInput(options, context);
 }

@@ -37,7 +37,7 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
     {
         if (_skipsExisting is not null) return; // After a failed run it continues where it was.
         if (options.Channel is not null) _recorder = new(options, context);
-        var saved = _saver.Read<Dictionary<string, PodLogPosition>>();
+        var saved = _saver.Read(KubernetesJson.Default.Positions);
         foreach (var (path, position) in saved ?? []) Add(path)?.Position = position;
         _skipsExisting = saved is null && options.Common.From == FirstRead.End;
     }
@@ -92,7 +92,8 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
         await _saver.EndAsync(Positions());
     }
 
-    private byte[] Positions() => JsonSerializer.SerializeToUtf8Bytes(_logs.ToDictionary(one => one.Key, one => one.Value.Position));
+    private byte[] Positions() => JsonSerializer.SerializeToUtf8Bytes(
+        _logs.ToDictionary(one => one.Key, one => one.Value.Position), KubernetesJson.Default.Positions);
 
     private long Scan()
     {

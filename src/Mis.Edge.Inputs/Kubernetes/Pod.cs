@@ -43,7 +43,8 @@ internal sealed record Pod(
             select new PodContainer(container, image, app ?? ContainerLog.ProgramOf(image), isRunning, [.. RunsOf(status)]);
         return new(
             $"{space}/{name}", Text(meta["uid"]) ?? "", Text(annotations?["kubernetes.io/config.mirror"]), Text(pod["spec"]?["nodeName"]),
-            $"{space}/{owner}", labels.Count > 0 ? JsonSerializer.Serialize(labels) : "", created, Time(meta["deletionTimestamp"]),
+            $"{space}/{owner}", labels.Count > 0 ? JsonSerializer.Serialize(labels, KubernetesJson.Default.ListString) : "",
+            created, Time(meta["deletionTimestamp"]),
             [.. containers]);
     }
 

@@ -25,7 +25,7 @@ internal sealed class PodRecorder : PodWatch
     {
         _saver = new(context with { StateDirectory = Path.Combine(context.StateDirectory, "ledger") });
         _scope = string.Join(' ', [.. options.Common.Included, options.Api!.Url.AbsoluteUri, .. options.Common.Excluded]);
-        if (_saver.Read<Saved>() is not { } saved) return;
+        if (_saver.Read(KubernetesJson.Default.Saved) is not { } saved) return;
         (_series, _run, _number, _complete, _lives) = (saved.Series, saved.Run, saved.Number, saved.Complete, saved.Lives);
         if (saved.Scope == _scope) Version = saved.Version;
     }
@@ -139,12 +139,12 @@ internal sealed class PodRecorder : PodWatch
 
     private void Report(string reason) => Context.Gaps.Add(new($"the container ledger may lack records of pods: {reason}"));
 
-    private Task SaveAsync() =>
-        _saver.EndAsync(JsonSerializer.SerializeToUtf8Bytes(new Saved(_scope, Version, _series, _run, _number, _complete, _lives)));
+    private Task SaveAsync() => _saver.EndAsync(JsonSerializer.SerializeToUtf8Bytes(
+        new Saved(_scope, Version, _series, _run, _number, _complete, _lives), KubernetesJson.Default.Saved));
 
     /// <summary>A container, with the number and start of its latest run, and the time of its latest record.</summary>
-    private sealed record Life(string Name, string Image, string Workload, int Number, long Started, bool IsRunning, long Time);
+    internal sealed record Life(string Name, string Image, string Workload, int Number, long Started, bool IsRunning, long Time);
 
-    private sealed record Saved(
+    internal sealed record Saved(
         string Scope, string? Version, long Series, long Run, long Number, long Complete, Dictionary<string, Life> Lives);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Inputs.Positions;
@@ -30,11 +31,11 @@ internal sealed partial class PositionSaver(InputContext context)
     public byte[]? Read() => _file.Read();
 
     /// <summary>Reads a position in JSON; null if none was saved.</summary>
-    public T? Read<T>()
+    public T? Read<T>(JsonTypeInfo<T> type)
     {
         try
         {
-            return Read() is { } bytes ? JsonSerializer.Deserialize<T>(bytes, JsonSerializerOptions.Strict) : default;
+            return Read() is { } bytes ? JsonSerializer.Deserialize(bytes, type) : default;
         }
         catch (JsonException)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Massif.Mis.Edge.Processing.Parsers;
 
@@ -9,13 +10,6 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
 {
     /// <summary>The path at the telemetry address of an edge.</summary>
     public const string Path = "/parsers";
-
-    private static readonly JsonSerializerOptions Json = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-    };
 
     /// <summary>Returns the answer for a set.</summary>
     public static ParserPage Of(ParserSet parsers, IReadOnlyList<string> refused)
@@ -29,13 +23,13 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
     /// <summary>Reads an answer.</summary>
     /// <exception cref="JsonException">It is none.</exception>
     public static ParserPage Parse(ReadOnlySpan<byte> json) =>
-        JsonSerializer.Deserialize<ParserPage>(json, Json) ?? throw new JsonException("The response is empty.");
+        JsonSerializer.Deserialize(json, ParserJson.Default.ParserPage) ?? throw new JsonException("The response is empty.");
 
     /// <summary>Returns the answer as JSON.</summary>
-    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, Json);
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, ParserJson.Default.ParserPage);
 
     /// <summary>Returns one parser as JSON.</summary>
-    public static string ToJson(ParserEntry parser) => JsonSerializer.Serialize(parser, Json);
+    public static string ToJson(ParserEntry parser) => JsonSerializer.Serialize(parser, ParserJson.Default.ParserEntry);
 }
 
 /// <summary>A parser in use.</summary>
@@ -44,3 +38,10 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
 /// <param name="Dataset">The kind of source that it reads.</param>
 /// <param name="File">Its file; empty if it is code.</param>
 public sealed record ParserEntry(string Parser, int Version, string Dataset, string File);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(ParserPage))]
+internal sealed partial class ParserJson : JsonSerializerContext;
