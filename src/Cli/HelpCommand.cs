@@ -6,7 +6,8 @@ namespace Massif.Cli;
 internal static class HelpCommand
 {
     /// <summary>Creates the command.</summary>
-    public static Command Create()
+    /// <param name="writeMarkdown">Writes the reference for all commands.</param>
+    public static Command Create(Action<TextWriter, CommandPage> writeMarkdown)
     {
         var words = new Argument<string[]>("COMMAND") { Description = "The command to describe, such as domain add." };
         var all = new Option<bool>("--all", "-a") { Description = "List all commands, not only the common ones." };
@@ -28,7 +29,7 @@ internal static class HelpCommand
             }
 
             if (directory is not null) ManPages.Write(new(target), directory);
-            else if (parse.GetValue(markdown)) new MarkdownReference(output).Write(new(target));
+            else if (parse.GetValue(markdown)) writeMarkdown(output, new(target));
             else Print(target, parse, parse.GetValue(all));
             return ExitCodes.Ok;
         });
@@ -39,8 +40,7 @@ internal static class HelpCommand
     public static int Print(Command command, ParseResult parse, bool all = false)
     {
         var output = parse.InvocationConfiguration.Output;
-        all |= AgentPackage.Reject(["demo"]) is not null; // That package has none of the common commands.
-        var only = command is RootCommand && !all ? TopLevelCommands.Common : null;
+        var only = all ? null : Help.ShortListOf(command);
         new TerminalHelp(output, TerminalHelp.WidthOf(output)).Write(new(command), only);
         return ExitCodes.Ok;
     }

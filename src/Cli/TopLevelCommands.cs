@@ -41,7 +41,7 @@ internal static class TopLevelCommands
         ]),
         ("Configure parsing, detection, and outputs",
         [
-            ("get", GetCommand.Create),
+            ("get", () => GetCommand.Create(SourcesCommand.Create())),
             ("rules", RulesCommand.Create),
             ("intel", IntelCommand.Create),
             ("table", TableCommand.Create),
@@ -101,7 +101,7 @@ internal static class TopLevelCommands
             ("relay", NodeCommands.CreateRelay),
             ("gateway", NodeCommands.CreateGateway),
             ("member", MemberCommand.Create),
-            ("agent", AgentCommand.Create),
+            ("agent", CreateAgent),
             ("warden", WardenCommand.Create),
         ]),
         ("Test and benchmark Massif",
@@ -112,7 +112,7 @@ internal static class TopLevelCommands
         ]),
         ("Other commands",
         [
-            ("help", HelpCommand.Create),
+            ("help", () => HelpCommand.Create((output, page) => new MarkdownReference(output).Write(page))),
             ("completion", CompletionCommand.Create),
         ]),
     ];
@@ -128,6 +128,13 @@ internal static class TopLevelCommands
         }
 
         return null;
+    }
+
+    private static Command CreateAgent()
+    {
+        var lists = AgentListCommands.Create().ToList();
+        foreach (var command in lists) command.Add(new TenantOption());
+        return AgentCommand.Create([AgentInviteCommand.Create(), AgentJoinCommand.Create(), .. lists]);
     }
 
     private static Command CreateEdge()

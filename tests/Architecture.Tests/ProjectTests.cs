@@ -90,6 +90,10 @@ public sealed class ProjectTests
     }
 
     [Fact]
+    public void The_program_of_the_agent_package_depends_only_on_what_the_agent_needs() =>
+        Assert.Equal(["Mis.Edge.Agent"], DependenciesOf("Cli.Agent").Except(DependenciesOf("Mis.Edge.Agent")));
+
+    [Fact]
     public void Deterministic_projects_have_the_ban_list_switched_on()
     {
         var declared = Repository.Projects.Where(project => project.IsDeterministic).Select(project => project.Name).Order();
@@ -122,6 +126,7 @@ public sealed class ProjectTests
     /// <summary>Cores, hosts, links and listeners must also run without an actor system, as they do in the simulation.</summary>
     [Theory]
     [InlineData("Cep")]
+    [InlineData("Cli.Agent")]
     [InlineData("Domain")]
     [InlineData("Events")]
     [InlineData("Get")]
@@ -179,6 +184,7 @@ public sealed class ProjectTests
     private static string AssemblyOf(string project) => project switch
     {
         "Cli" => "massif",
+        "Cli.Agent" => "massif-agent",
         "Cli.Bench" => "massif-bench",
         "Cli.Simulate" => "massif-simulate",
         _ => $"Massif.{project}",

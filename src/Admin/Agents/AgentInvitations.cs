@@ -28,7 +28,7 @@ internal static class AgentInvitations
         context.Require(Feature.Fleet, FleetApi.Requires);
         var domain = context.Domain ?? throw context.Unknown("the domain description");
         var edge = ChooseEdge(context.View!, request.Edge);
-        var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
+        var paths = string.Concat(AllowedPaths.Check(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
         var (pin, epoch) = await FindPinAsync(context, domain, cancel);
         var token = new AgentToken(
             RandomNumberGenerator.GetBytes(32), pin, epoch, AgentToken.UnknownVersion,
@@ -64,11 +64,6 @@ internal static class AgentInvitations
     }
 
     /// <summary>Returns the paths if they are absolute, and can be put in single quotes for a shell and for YAML.</summary>
-    public static string[] CheckPaths(string[] paths) =>
-        Array.Find(paths, path => !path.StartsWith('/') || path.Any(one => one is '\'' or '*' or '?' || char.IsControl(one))) is { } bad
-            ? throw Failure.Invalid($"\"{bad}\" must be an absolute path without quotes or wildcards.")
-            : paths;
-
     /// <summary>An agent gets the whole description from its edge. A tenant's key has only a part, so it asks the cores.</summary>
     private static async Task<(string Pin, uint Epoch)> FindPinAsync(
         OperationContext context, DomainDescription domain, CancellationToken cancel)

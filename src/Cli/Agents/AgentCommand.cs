@@ -27,26 +27,21 @@ internal static partial class AgentCommand
                 paths: ["/srv/shop/**/app.log"]
         """;
 
-    /// <summary>Makes the command.</summary>
-    public static Command Create()
+    /// <summary>Makes the command with the subcommands that this program has.</summary>
+    public static Command Create(params IEnumerable<Command> subcommands)
     {
         var file = new Option<string>("--config", "-c") { Description = "Path to agent.yaml.", Required = true, HelpName = "FILE" };
-        var command = new NodeCommands.NodeCommand(
+        var command = new NodeCommand(
             "agent",
             "Run an agent that ships this machine's logs to an edge. The agent reads files, the journal, and other inputs, and queues " +
             "events on disk until the edge acknowledges them.\n\n" +
             $"{Settings}\n\n" +
             $"{ExitCodes.OfAgents}")
         {
-            file, AgentInviteCommand.Create(), AgentJoinCommand.Create(),
+            file,
         };
         command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!));
-        foreach (var subcommand in AgentListCommands.Create())
-        {
-            subcommand.Add(new TenantOption());
-            command.Add(subcommand);
-        }
-
+        foreach (var subcommand in subcommands) command.Add(subcommand);
         return command.WithExamples("massif agent -c /etc/massif/agent.yaml", "massif check-config /etc/massif/agent.yaml");
     }
 
@@ -56,24 +51,24 @@ internal static partial class AgentCommand
         if (Report.Errors(errors, parse) is { } code) return code;
         if (options!.LacksEnrollment)
             throw Failure.Invalid($"{file}: fleet: requires an enrollment in {options.DataDirectory}. See: massif agent join --help");
-        using var logging = NodeLog.Create(NodeCommands.LevelOf(options.LogLevel));
+        using var logging = NodeLog.Create(options.LogLevel);
         var logger = NodeLog.Start(logging, Id);
         try
         {
-            var host = await NodeHost.StartAsync(
-                Id, (actors, _) => AgentNode.StartAsync(options, actors, logger), logger, ownsProcess: true);
+            var host = await NodeHost.StartWithoutActorsAsync(
+                supervisor => AgentNode.StartAsync(options, supervisor, logger), logger, ownsProcess: true);
             LogStarted(logger, options.SendTo, Environment.ProcessId);
             await host.WaitForStopAsync();
-            code = NodeCommands.Explain(host.Completion.Exception?.GetBaseException(), logger);
+            code = NodeExit.Explain(host.Completion.Exception?.GetBaseException(), logger);
             return await host.StopAsync() ? code : ExitCodes.Failed; // The end of the process also ends threads that hang.
         }
         catch (OperationCanceledException)
         {
-            return NodeCommands.Explain(null, logger); // A signal came before the start.
+            return NodeExit.Explain(null, logger); // A signal came before the start.
         }
         catch (DiskFailedException failure)
         {
-            return NodeCommands.Explain(failure, logger);
+            return NodeExit.Explain(failure, logger);
         }
         catch (Exception failure) when (failure is IOException or StorageFormatException or UnauthorizedAccessException)
         {

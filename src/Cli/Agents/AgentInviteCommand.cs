@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Domain;
+using static Massif.Cli.EnrollmentOptions;
 
 namespace Massif.Cli;
 
@@ -33,11 +34,6 @@ internal static class AgentInviteCommand
         });
         return command.WithExamples("massif agent invite", "massif agent invite --group web --uses 50 --allow-path /var/log");
     }
-
-    public static Option<string?> Text(string name, string value, string help) => new(name) { Description = help, HelpName = value };
-
-    public static Option<string[]> Paths() =>
-        new("--allow-path") { Description = "Let central configurations read files in this directory. Repeatable.", HelpName = "DIR" };
 
     /// <summary>The agents of a shared edge are in the provider's fleet, and their token names the tenant.</summary>
     private static async Task<InviteResult> CreateAsync(DomainSession session, InviteRequest request, CancellationToken cancel)

@@ -5,7 +5,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Mis.Edge.Agent;
 using Massif.Storage;
-using static Massif.Cli.AgentInviteCommand;
+using static Massif.Cli.EnrollmentOptions;
 
 namespace Massif.Cli;
 
@@ -52,7 +52,7 @@ internal static class AgentJoinCommand
             [parse.GetValue<string?>("--name"), existing?.Text("name", ""), Environment.GetEnvironmentVariable(AgentOptions.NameVariable)];
         var name = OnDemand.AgentOf(Array.Find(names, one => one?.Length > 0) ?? AgentJoin.NameIn(data) ?? Dns.GetHostName())
             ?? throw Failure.Invalid($"The agent's name must be {OnDemand.AgentForm}.");
-        var paths = AgentInvitations.CheckPaths(parse.GetValue<string[]>("--allow-path") ?? []);
+        var paths = AllowedPaths.Check(parse.GetValue<string[]>("--allow-path") ?? []);
         var ports = parse.GetValue<ushort[]>("--allow-port") ?? [];
         errors.ThrowIfAny();
         if (installs && (file, data) != (UnitFile, UnitData)) throw Failure.Invalid($"--install needs {UnitFile} with data: {UnitData}.");
@@ -68,13 +68,14 @@ internal static class AgentJoinCommand
         if (earlier is null) await WaitAsync(join, data, terminal, cancel);
         if (existing is null)
         {
+            var pathList = string.Join(',', paths.Select(YamlText.Quoted));
             AtomicFile.Write(file, $$"""
                 send_to: "{{token.Address}}"
-                data: {{ApiJson.Write(data)}}
+                data: {{YamlText.Quoted(data)}}
                 inputs:
                   journal: [{name: journal}]
                 # With this section, central configurations may filter messages, read these paths, and listen on these ports.
-                {{(optsIn ? "" : "# ")}}fleet: {paths: {{ApiJson.Write(paths)}}, ports: {{ApiJson.Write(ports)}}}
+                {{(optsIn ? "" : "# ")}}fleet: {paths: [{{pathList}}], ports: [{{string.Join(',', ports)}}]}
 
                 """);
             if (installs) await UnitInstaller.RunAsync("chmod", "644", file);

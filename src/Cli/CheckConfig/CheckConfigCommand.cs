@@ -1,14 +1,10 @@
 using System.CommandLine;
-using System.Text.RegularExpressions;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Core;
-using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Processing.GeoIp;
-using Massif.Mis.Edge.Processing.Parsers;
-using Massif.Mis.Edge.Processing.Probes;
 using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Massif.RuleFiles;
@@ -18,55 +14,18 @@ using Massif.WebConsole.SignIn;
 namespace Massif.Cli;
 
 /// <summary><c>massif check-config</c>: the same check as at the start of a node, but starts nothing.</summary>
-internal static partial class CheckConfigCommand
+internal static class CheckConfigCommand
 {
     /// <summary>Makes the command.</summary>
-    public static Command Create()
-    {
-        var files = new Argument<string[]>("FILE")
-        {
-            Description =
-                "Files to check: node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, " +
-                "pair.yaml, member.yaml, members.yaml, warden.yaml, policy, rule, probe, and parser files, OSSIM plugins (*.cfg), " +
-                "or GeoIP databases (*.mmdb).",
-            Arity = ArgumentArity.OneOrMore,
-        };
-        var command = new Command(
-            "check-config",
-            "Validate configuration files without starting anything. Checks keys, ranges, dependencies between settings, certificates, " +
-            "file permissions, and rules, and reports all errors at once with file and line.\n\n" +
-            "Exit status:\n0: The configuration is valid.\n2: The configuration is invalid.")
-        {
-            files,
-        };
-        command.SetAction(parse =>
-        {
-            var errors = new List<ConfigError>();
-            var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
-            foreach (var path in parse.GetValue(files)!)
-            {
-                var found = Check(path, warnings).ToList();
-                foreach (var locked in found.FindAll(error => KeyCredential.IsExplanation(error.Message)))
-                {
-                    found.Remove(locked);
-                    warnings.Add($"{locked}. The key and its certificate were not checked.");
-                }
-
-                errors.AddRange(found.Except(errors)); // Nodes that name the same file report the same mistakes.
-                if (found.Count > 0) continue;
-                parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
-                if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
-                if (Kind(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
-                    warnings.UnionWith(parser.Warnings.Concat(UnreachedMessages.Of(parser)).Select(one => one.Explain()));
-            }
-
-            foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);
-            return Report.Errors(errors, parse) ?? ExitCodes.Ok;
-        });
-        return command.WithExamples(
+    public static Command Create() => FileCheck
+        .CreateCommand(
+            "node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, pair.yaml, member.yaml, " +
+            "members.yaml, warden.yaml, policy, rule, probe, and parser files, OSSIM plugins (*.cfg), or GeoIP databases (*.mmdb)",
+            Check,
+            AddressWarning.OfFile)
+        .WithExamples(
             "massif check-config /etc/massif/nodes/core1/node.yaml",
             "massif check-config /etc/massif/domain.yaml /etc/massif/nodes/*/node.yaml");
-    }
 
     /// <summary>Checks a <c>node.yaml</c> with all files that it names, including the rules.</summary>
     /// <param name="path">The file.</param>
@@ -129,42 +88,27 @@ internal static partial class CheckConfigCommand
         }
     }
 
-    private static IReadOnlyList<ConfigError> Check(string path, HashSet<string> warnings) => Kind(path) switch
+    private static IReadOnlyList<ConfigError> Check(string path, HashSet<string> warnings) => FileCheck.KindOf(path) switch
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when Path.GetFileName(path) == NewWarden.FileName =>
             Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Systemd, errors)?.Dispose()),
-        _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
-        "geoip" => Check(path, CheckGeoIp),
+        _ when FileCheck.CheckCollectionFile(path) is { } found => found,
         "nodes" => DomainDescription.Load(path).Errors,
         "rules" => Check(path, (file, errors) => CheckRuleSource(file, errors, warnings)),
-        "probe" => CheckProbe(path),
-        "parser" => CheckParser(path),
         "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
-        "listen" => CheckConsole(path),
-        AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
+        "listen" => TeamSettings.Load(path).Errors,
         _ => [.. CheckNode(path, examples: true, warnings), .. CheckParts(path), .. CheckMembersBeside(path)],
     };
-
-    private static void CheckGeoIp(string path, ConfigErrors errors)
-    {
-        using var file = new GeoIpFile(Path.GetFullPath(path));
-        file.Refresh();
-        if (file.Error is { } error) errors.Add("GeoIP", 0, "", error);
-    }
 
     private static IReadOnlyList<ConfigError> CheckMembers(string path) =>
         Check(path, static (file, errors) => MemberList.Load(file, errors));
 
     private static IReadOnlyList<ConfigError> CheckMembersBeside(string node) =>
         Path.Combine(Path.GetDirectoryName(node) ?? "", MemberList.FileName) is var list && File.Exists(list) ? CheckMembers(list) : [];
-
-    // The agent package lacks the console's assembly, which the JIT compiler would load for any method that names one of its types.
-    [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]
-    private static IReadOnlyList<ConfigError> CheckConsole(string path) => TeamSettings.Load(path).Errors;
 
     /// <summary>Checks what a node reports when it runs, but what does not keep it from its start.</summary>
     private static IEnumerable<ConfigError> CheckParts(string path)
@@ -208,37 +152,4 @@ internal static partial class CheckConfigCommand
         if (examples) ExampleTest.Check(rules, path, errors);
         return errors.Items;
     }
-
-    private static IReadOnlyList<ConfigError> CheckProbe(string path)
-    {
-        var errors = new ConfigErrors();
-        if (ProbeFile.Load(path, errors) is { } probe) ProbeSet.Check(probe, ParserSet.Standard.Translator, errors);
-        return errors.Items;
-    }
-
-    private static IReadOnlyList<ConfigError> CheckParser(string path)
-    {
-        var errors = new ConfigErrors();
-        ParserSet.LoadFile(path, errors);
-        return errors.Items;
-    }
-
-    /// <summary>Returns the top-level key by which other files differ from a <c>node.yaml</c>.</summary>
-    private static string? Kind(string path)
-    {
-        if (Path.GetExtension(path) == ".mmdb") return "geoip";
-        try
-        {
-            // A response policy has the key "rules" too.
-            return File.ReadLines(path).Select(line => KindKey().Match(line)).Where(match => match.Success)
-                .Select(match => match.Groups[1].Value).Take(2).MinBy(key => key == "rules");
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return null; // The reader reports the mistake.
-        }
-    }
-
-    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets|zones|trusts|organi[sz]ation)\s*:(\s|$)")]
-    private static partial Regex KindKey();
 }

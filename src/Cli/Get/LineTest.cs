@@ -58,10 +58,10 @@ internal static class LineTest
             if (!IsFinding(field) || !view.Has(field)) continue;
             if (!view.TryFormat(field, value, out var length) || length == 0) continue;
             text.Append(found++ > 0 ? "  " : "").Append(FieldNames.NameOf(field)).Append('=')
-                .Append(Output.Printable(EventText.Decode(value[..length])));
+                .Append(EventText.Printable(EventText.Decode(value[..length])));
         }
 
-        if (found == 0) text.Append("nothing recognized: ").Append(Output.Printable(EventText.Decode(view.Text(EventField.Message))));
+        if (found == 0) text.Append("nothing recognized: ").Append(EventText.Printable(EventText.Decode(view.Text(EventField.Message))));
         return text.ToString();
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using Massif.Events;
 using Massif.Get.Ossim;
 using Massif.Mis.Edge.Processing.Parsers;
 
@@ -21,16 +22,10 @@ internal static class ParserTable
         {
             foreach (var one in all)
             {
-                output.WriteLine(JsonSerializer.Serialize(new
-                {
-                    parser = one.Parser.Name!.Text,
-                    version = one.Parser.Version,
-                    dataset = one.Dataset.Text,
-                    applications = one.Parser.Parser.Applications,
-                    examples = one.Examples,
-                    file = one.File,
-                    plugin = one.Plugin is { } plugin ? Describe(plugin) : null,
-                }));
+                var listed = new ListedParser(
+                    one.Parser.Name!.Text, one.Parser.Version, one.Dataset.Text, one.Parser.Parser.Applications, one.Examples, one.File,
+                    one.Plugin is { } plugin ? ListedPlugin.Of(plugin) : null);
+                output.WriteLine(JsonSerializer.Serialize(listed, ListedParserJson.Default.ListedParser));
             }
 
             return;
@@ -69,7 +64,7 @@ internal static class ParserTable
 
         if (page.Refused.Count == 0) return ExitCodes.Ok;
         parse.InvocationConfiguration.Error.WriteLine("The edge skipped some parser files because of errors:");
-        foreach (var reason in page.Refused) parse.InvocationConfiguration.Error.WriteLine(Output.Printable(reason));
+        foreach (var reason in page.Refused) parse.InvocationConfiguration.Error.WriteLine(EventText.Printable(reason));
         return ExitCodes.Failed;
     }
 
@@ -88,7 +83,7 @@ internal static class ParserTable
         table.Print(parse);
         foreach (var one in plugins)
             foreach (var note in one.Plugin!.Notes)
-                output.WriteLine(Output.Printable($"{one.File}:{note.Line}: [{note.Section}] {note.Effect}: {note.Reason}"));
+                output.WriteLine(EventText.Printable($"{one.File}:{note.Line}: [{note.Section}] {note.Effect}: {note.Reason}"));
         var whole = plugins.Count(one => one.Plugin!.Notes.All(note => note.IsCondition));
         var limited = whole - plugins.Count(one => one.Plugin!.Notes.Count == 0);
         var none = plugins.Count(one => one.Plugin!.UsedSections == 0);
@@ -98,14 +93,6 @@ internal static class ParserTable
             $"{plugins.Count - whole - none} in part, {none} not at all. " +
             $"Of {plugins.Sum(one => one.Plugin!.Sections)} sections, {plugins.Sum(one => one.Plugin!.UsedSections)} are used."));
     }
-
-    private static object Describe(OssimPlugin plugin) => new
-    {
-        plugin_id = plugin.Ids,
-        sections = plugin.Sections,
-        used_sections = plugin.UsedSections,
-        notes = plugin.Notes.Select(note => new { line = note.Line, section = note.Section, effect = note.Effect, reason = note.Reason }),
-    };
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

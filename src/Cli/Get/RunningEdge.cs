@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Net;
 using System.Text.Json;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Hosting;
 
 namespace Massif.Cli;
@@ -45,7 +46,7 @@ internal sealed class RunningEdge
             || (e is OperationCanceledException && !cancel.IsCancellationRequested))
         {
             var reason = e is OperationCanceledException ? $"no response within {Timeout.TotalSeconds:0} s" : e.Message;
-            await parse.InvocationConfiguration.Error.WriteLineAsync($"There is no running edge at {edge}: {Output.Printable(reason)}");
+            await parse.InvocationConfiguration.Error.WriteLineAsync($"There is no running edge at {edge}: {EventText.Printable(reason)}");
             return (ExitCodes.Failed, null);
         }
     }

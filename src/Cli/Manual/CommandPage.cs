@@ -51,11 +51,16 @@ internal sealed class CommandPage(Command command)
         Children.GroupBy(child => child.Group, (title, pages) => (title, (IReadOnlyList<CommandPage>)[.. pages]));
 
     /// <summary>Gets the environment variables; only the root lists them.</summary>
-    public IEnumerable<(string Label, string Text)> Variables => !IsRoot ? [] :
-    [
-        (DomainLocation.Variable, "Default for --domain."),
-        ("COLUMNS", "Width of the help text. Default: the terminal width, or 80."),
-    ];
+    public IEnumerable<(string Label, string Text)> Variables
+    {
+        get
+        {
+            if (!IsRoot) yield break;
+            if (Tree.Any(page => page.Options.Any(option => option.Names.Contains(DomainLocation.OptionName))))
+                yield return (DomainLocation.Variable, "Default for --domain.");
+            yield return ("COLUMNS", "Width of the help text. Default: the terminal width, or 80.");
+        }
+    }
 
     /// <summary>Gets the examples; a remark may be empty.</summary>
     public IEnumerable<(string Line, string Remark)> Examples => Help.ExamplesOf(command)

@@ -17,7 +17,7 @@ internal static partial class MemberCommand
     {
         var file = new Option<string>("--config", "-c") { Description = "Path to member.yaml.", Required = true, HelpName = "FILE" };
         var withInput = NodeCommands.StopWithInputOption();
-        var command = new NodeCommands.NodeCommand(
+        var command = new NodeCommand(
             "member",
             "Run a member of a core or an edge. A core's members match rules and hold its archive, and an edge's members parse. Members " +
             "are optional. Create one with \"massif domain add member NODE ID --address HOST\".\n\n" +
@@ -44,12 +44,12 @@ internal static partial class MemberCommand
             LogStarted(logger, options.Id, options.Node.Id, Environment.ProcessId);
             if (stopWithInput) NodeCommands.StopWithInput(host);
             await host.WaitForStopAsync();
-            code = NodeCommands.Explain(host.Completion.Exception?.GetBaseException(), logger);
+            code = NodeExit.Explain(host.Completion.Exception?.GetBaseException(), logger);
             return await host.StopAsync() ? code : ExitCodes.Failed;
         }
         catch (OperationCanceledException)
         {
-            return NodeCommands.Explain(null, logger); // A signal came before the start.
+            return NodeExit.Explain(null, logger); // A signal came before the start.
         }
         catch (IOException taken)
         {

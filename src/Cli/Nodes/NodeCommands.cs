@@ -132,7 +132,7 @@ internal static partial class NodeCommands
             return ExitCodes.Usage;
         }
 
-        using var logging = NodeLog.Create(LevelOf(config.Options.LogLevel));
+        using var logging = NodeLog.Create(config.Options.LogLevel);
         var logger = NodeLog.Start(logging, config.Self.Id);
         var hold = holds ? new NodeHold(config.Options, error) : null;
         try
@@ -153,13 +153,13 @@ internal static partial class NodeCommands
             LogStarted(logger, Word(role), config.Self.Id, config.Domain.Name, Environment.ProcessId);
             if (stopWithInput) StopWithInput(host);
             await host.WaitForStopAsync();
-            var code = Explain(host.Completion.Exception?.GetBaseException(), logger);
+            var code = NodeExit.Explain(host.Completion.Exception?.GetBaseException(), logger);
             hold?.Mark(code, host.Completion.Exception?.GetBaseException());
             return await host.StopAsync() ? code : ExitCodes.Failed; // The end of the process also ends threads that hang.
         }
         catch (OperationCanceledException)
         {
-            return Explain(null, logger); // A signal came before the start.
+            return NodeExit.Explain(null, logger); // A signal came before the start.
         }
         catch (ConfigException wrong)
         {
@@ -167,9 +167,9 @@ internal static partial class NodeCommands
         }
         catch (DiskFailedException failure)
         {
-            LogDiskFailed(logger, failure.Message);
-            hold?.Mark(ExitCodes.Disk, failure);
-            return ExitCodes.Disk;
+            var code = NodeExit.Explain(failure, logger);
+            hold?.Mark(code, failure);
+            return code;
         }
         catch (Exception failure) when (failure is IOException
             or StorageFormatException or UnauthorizedAccessException or InvalidOperationException or InvalidDataException)
@@ -207,31 +207,6 @@ internal static partial class NodeCommands
         new Thread(ReadToEnd) { IsBackground = true, Name = "stop with input" }.Start();
     }
 
-    /// <summary>Logs why a node ends, and returns the exit code.</summary>
-    /// <param name="failure">The error that ended it; null if it was asked to stop.</param>
-    /// <param name="logger">The log of the node.</param>
-    internal static int Explain(Exception? failure, ILogger logger)
-    {
-        switch (failure)
-        {
-            case null:
-                LogStopping(logger);
-                return ExitCodes.Ok;
-            case DiskFailedException disk:
-                LogDiskFailed(logger, disk.Message);
-                return ExitCodes.Disk;
-            case IOException error:
-                LogFailed(logger, error.Message);
-                return ExitCodes.Failed;
-            case NotInDomainException gone:
-                LogFailed(logger, gone.Message);
-                return ExitCodes.Removed;
-            default:
-                LogBroken(logger, failure);
-                return ExitCodes.Failed;
-        }
-    }
-
     private static Misbehaviours Parse(string? kinds)
     {
         var all = Misbehaviours.None;
@@ -245,15 +220,6 @@ internal static partial class NodeCommands
         return all;
     }
 
-    /// <summary>Returns the least important level of a log.</summary>
-    internal static LogLevel LevelOf(LogThreshold threshold) => threshold switch
-    {
-        LogThreshold.Debug => LogLevel.Debug,
-        LogThreshold.Information => LogLevel.Information,
-        LogThreshold.Warning => LogLevel.Warning,
-        _ => LogLevel.Error,
-    };
-
     private static string Word(NodeRole role) => role switch
     {
         NodeRole.Edge => "edge",
@@ -264,27 +230,6 @@ internal static partial class NodeCommands
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Role} {Id} of domain {Domain} runs as process {ProcessId}")]
     private static partial void LogStarted(ILogger logger, string role, string id, string domain, int processId);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "stopping")]
-    private static partial void LogStopping(ILogger logger);
-
-    [LoggerMessage(
-        Level = LogLevel.Critical,
-        Message = "an internal invariant was violated. The node is exiting, because stopping is safer than returning wrong results")]
-    private static partial void LogBroken(ILogger logger, Exception failure);
-
-    [LoggerMessage(
-        Level = LogLevel.Critical,
-        Message = "the disk did not return the data that it had confirmed: {Trouble}. Exiting, because the node cannot rely on this " +
-            "disk. Check the disk (dmesg, smartctl). Then start the node again, or move its data directory away and start with an " +
-            "empty one")]
-    private static partial void LogDiskFailed(ILogger logger, string trouble);
-
-    [LoggerMessage(Level = LogLevel.Critical, Message = "the node is exiting: {Trouble}")]
-    private static partial void LogFailed(ILogger logger, string trouble);
-
-    /// <summary>A command that runs a node: the Generic Host obeys the signals.</summary>
-    internal sealed class NodeCommand(string name, string description) : Command(name, description);
 
     /// <summary>Mistakes in a file that the <c>node.yaml</c> names.</summary>
     private sealed class ConfigException(IReadOnlyList<ConfigError> errors) : Exception

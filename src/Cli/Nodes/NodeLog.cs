@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Text;
+using Massif.Domain;
+using Massif.Events;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
@@ -24,7 +27,16 @@ internal sealed partial class NodeLog : ConsoleFormatter
     public static ILoggerFactory Create(LogLevel least) => LoggerFactory.Create(builder => builder
         .SetMinimumLevel(least)
         .AddConsole(console => console.FormatterName = Format)
-        .AddConsoleFormatter<NodeLog, ConsoleFormatterOptions>());
+        .Services.AddSingleton<ConsoleFormatter>(new NodeLog()));
+
+    /// <inheritdoc cref="Create(LogLevel)" />
+    public static ILoggerFactory Create(LogThreshold least) => Create(least switch
+    {
+        LogThreshold.Debug => LogLevel.Debug,
+        LogThreshold.Information => LogLevel.Information,
+        LogThreshold.Warning => LogLevel.Warning,
+        _ => LogLevel.Error,
+    });
 
     /// <summary>Creates the logger of a node, and logs the versions.</summary>
     public static ILogger Start(ILoggerFactory logging, string id)
@@ -41,7 +53,7 @@ internal sealed partial class NodeLog : ConsoleFormatter
         line.Append(
             CultureInfo.InvariantCulture,
             $"{DateTime.UtcNow:yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Word(logEntry.LogLevel)} {logEntry.Category}: ");
-        line.Append(Output.Printable(logEntry.Formatter(logEntry.State, logEntry.Exception)));
+        line.Append(EventText.Printable(logEntry.Formatter(logEntry.State, logEntry.Exception)));
         if (logEntry.EventId.Name is { } name)
             line.Append(" event=")
                 .Append(Snake(name.StartsWith(MethodPrefix, StringComparison.Ordinal) ? name[MethodPrefix.Length..] : name));
@@ -57,7 +69,7 @@ internal sealed partial class NodeLog : ConsoleFormatter
         textWriter.WriteLine(line);
         if (logEntry.Exception is { } exception)
         {
-            foreach (var part in exception.ToString().Split('\n')) textWriter.WriteLine("    " + Output.Printable(part.TrimEnd('\r')));
+            foreach (var part in exception.ToString().Split('\n')) textWriter.WriteLine("    " + EventText.Printable(part.TrimEnd('\r')));
         }
     }
 
@@ -75,7 +87,7 @@ internal sealed partial class NodeLog : ConsoleFormatter
 
     private static string Quoted(string value)
     {
-        value = Output.Printable(value);
+        value = EventText.Printable(value);
         return value.Length > 0 && !value.AsSpan().ContainsAny(" \"=")
             ? value
             : $"\"{value.Replace("\"", "\\\"", StringComparison.Ordinal)}\"";

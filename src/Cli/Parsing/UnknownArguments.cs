@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Massif.Configuration;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -44,7 +45,7 @@ internal static class UnknownArguments
         var meant = known.Intersect(similar).Concat(parent.Options.Select(option => option.Name).Where(name => name == $"--{word}"))
             .Concat(parent.Subcommands.Where(child => SubcommandOf(child, word) is not null).Select(child => $"{child.Name} {word}"));
         var hint = meant.ToList() is [_, ..] some ? $" Did you mean {string.Join(" or ", some.Take(3))}?" : Hint(word, known);
-        return $"Unrecognized command or argument '{Output.Printable(word)}'.{hint}";
+        return $"Unrecognized command or argument '{EventText.Printable(word)}'.{hint}";
     }
 
     /// <summary>Returns a suggestion to append to an error; empty if no known word is close.</summary>
@@ -55,7 +56,7 @@ internal static class UnknownArguments
     {
         var known = command.Options.Where(option => !option.Hidden).SelectMany(NamesOf).Append("--help")
             .Where(one => one.StartsWith("--", StringComparison.Ordinal));
-        return $"Unrecognized option '{Output.Printable(name)}'.{Hint(name, known)}";
+        return $"Unrecognized option '{EventText.Printable(name)}'.{Hint(name, known)}";
     }
 
     // An option with exactly one value accepts anything. In a list, a value that starts with "--" needs the form --option=VALUE.

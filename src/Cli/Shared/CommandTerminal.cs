@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -8,9 +9,9 @@ internal sealed class CommandTerminal(ParseResult parse) : ITerminal
 {
     private TextWriter Error => parse.InvocationConfiguration.Error;
 
-    public void Say(string line) => Error.WriteLine(Output.Printable(line));
+    public void Say(string line) => Error.WriteLine(EventText.Printable(line));
 
-    public void Show(string line) => parse.InvocationConfiguration.Output.WriteLine(Output.Printable(line));
+    public void Show(string line) => parse.InvocationConfiguration.Output.WriteLine(EventText.Printable(line));
 
     public bool Confirm()
     {

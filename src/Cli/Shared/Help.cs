@@ -8,6 +8,7 @@ internal static class Help
 {
     private static readonly ConditionalWeakTable<Command, string[]> Examples = [];
     private static readonly ConditionalWeakTable<Command, string> Groups = [];
+    private static readonly ConditionalWeakTable<Command, (string Title, string[] Names)[]> ShortLists = [];
 
     /// <summary>Sets the heading under which the parent's help lists a command.</summary>
     public static Command InGroup(this Command command, string title)
@@ -18,6 +19,14 @@ internal static class Help
 
     /// <summary>Returns that heading.</summary>
     public static string GroupOf(Command command) => Groups.TryGetValue(command, out var title) ? title : "Commands";
+
+    /// <summary>Sets the subcommands that the help lists without <c>--all</c>.</summary>
+    public static void SetShortList(this Command command, (string Title, string[] Names)[] groups) =>
+        ShortLists.AddOrUpdate(command, groups);
+
+    /// <summary>Returns those subcommands; null if the help always lists all.</summary>
+    public static (string Title, string[] Names)[]? ShortListOf(Command command) =>
+        ShortLists.TryGetValue(command, out var groups) ? groups : null;
 
     /// <summary>Creates the option <c>--yes</c>.</summary>
     public static Option<bool> YesOption() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Events;
 using Spectre.Console;
 
 namespace Massif.Cli;
@@ -27,7 +28,7 @@ internal sealed class TextTable(params string[] titles)
     private readonly List<Cell[]> _rows = [];
 
     /// <summary>Adds a row of plain texts, one for each title.</summary>
-    public void Row(params Cell[] cells) => _rows.Add([.. cells.Select(cell => cell with { Text = Output.Printable(cell.Text) })]);
+    public void Row(params Cell[] cells) => _rows.Add([.. cells.Select(cell => cell with { Text = EventText.Printable(cell.Text) })]);
 
     /// <summary>Prints the table to the output of the command.</summary>
     /// <param name="parse">The command line.</param>

@@ -32,8 +32,10 @@ public static class ReleaseSigner
     {
         var root = InstalledFiles.RootOf(directory);
         var program = Path.Combine(root, NodeLaunch.Assembly);
-        if (!File.Exists(program)) throw new IOException($"{root} is not a release of Massif: it has no {NodeLaunch.Assembly}");
         var list = ReleaseList.Load(root);
+        var isAgentPackage = list is not null && File.Exists(Path.Combine(root, "massif"));
+        if (!File.Exists(program) && !isAgentPackage)
+            throw new IOException($"{root} is not a release of Massif: it has no {NodeLaunch.Assembly}");
         var followLinks = list?.FollowsLinks ?? !File.Exists(Path.Combine(root, ReleaseList.Runtime));
         var files = new InstalledFiles(root, followLinks);
         if (list is null)

@@ -12,20 +12,20 @@ public sealed class NodeEndTests
     {
         var log = new LastLine();
         var cause = new IOException("Input/output error");
-        Assert.Equal(3, NodeCommands.Explain(DiskFailedException.Unreadable("/data/journal_1", 4096, cause), log));
+        Assert.Equal(3, NodeExit.Explain(DiskFailedException.Unreadable("/data/journal_1", 4096, cause), log));
         Assert.Contains(
             "/data/journal_1 cannot be read at byte 4096: Input/output error. Exiting",
             log.Text,
             StringComparison.Ordinal);
         Assert.Contains("start with an empty one", log.Text, StringComparison.Ordinal);
 
-        Assert.Equal(1, NodeCommands.Explain(new InvariantViolationException("Invariant does not hold: x"), log));
+        Assert.Equal(1, NodeExit.Explain(new InvariantViolationException("Invariant does not hold: x"), log));
         Assert.Contains("an internal invariant was violated", log.Text, StringComparison.Ordinal);
 
-        Assert.Equal(1, NodeCommands.Explain(new IOException("127.0.0.1:5514: gone"), log));
+        Assert.Equal(1, NodeExit.Explain(new IOException("127.0.0.1:5514: gone"), log));
         Assert.Equal("the node is exiting: 127.0.0.1:5514: gone", log.Text);
 
-        Assert.Equal(0, NodeCommands.Explain(null, log));
+        Assert.Equal(0, NodeExit.Explain(null, log));
         Assert.Equal("stopping", log.Text);
     }
 

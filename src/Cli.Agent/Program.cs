@@ -1,0 +1,3 @@
+using Massif.Cli.Agent;
+
+return await AgentCommandLine.RunAsync(args);
