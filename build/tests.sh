@@ -54,8 +54,10 @@ publish_program() { # whether to build the packages too
   fi
   (( $1 )) || return 0
   rm -rf "$MASSIF_TEST_PACKAGES"
-  PUBLISHED=$MASSIF_TEST_PROGRAM COMPRESSION=1 packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 ||
-    { cat "$results/packages.log"; return 1; }
+  local agent=''
+  if (( published )) && [[ -f $MASSIF_TEST_PROGRAM-agent/SHA256SUMS ]]; then agent=$MASSIF_TEST_PROGRAM-agent; fi
+  PUBLISHED=$MASSIF_TEST_PROGRAM PUBLISHED_AGENT=$agent AGENT_BUILD=trimmed COMPRESSION=1 \
+    packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 || { cat "$results/packages.log"; return 1; }
 }
 
 # Starts publishing in the background, if the projects in $timed need it.

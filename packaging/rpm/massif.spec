@@ -13,7 +13,7 @@ Summary: @summary@
 License: Apache-2.0 AND BSD-2-Clause AND BSD-3-Clause AND ISC AND MIT AND MIT-0 AND OLDAP-2.8 AND PostgreSQL AND Unicode-3.0 AND Zlib AND curl
 Packager: @maintainer@
 AutoReqProv: no
-Requires: libc.so.6(GLIBC_2.28)(64bit), libstdc++.so.6()(64bit), libgcc_s.so.1()(64bit), libssl.so.3()(64bit), ca-certificates, tzdata
+Requires: libc.so.6(GLIBC_@glibc@)(64bit), libstdc++.so.6()(64bit), libgcc_s.so.1()(64bit), libssl.so.3()(64bit), ca-certificates, tzdata
 Requires(pre): coreutils, findutils, grep, sed
 Requires(post): /usr/sbin/useradd, /usr/sbin/groupadd
 Suggests: curl, gzip, tar

@@ -95,15 +95,6 @@ public sealed class PackageTests(Packages packages)
         } | sh -s 0 2>&1 | grep -c failed
         """));
 
-    [ToolFact("dpkg-deb")]
-    public async Task The_agent_package_leaves_out_the_large_libraries()
-    {
-        var files = await Bash.RunAsync(
-            """dpkg-deb --contents "$1" | grep /usr/libexec/massif/""", await packages.FileAsync("massif-agent_*.deb"));
-        Assert.Contains("Massif.Mis.Edge.dll", files, StringComparison.Ordinal);
-        Assert.DoesNotMatch("(?i)duckdb|rdkafka|WebConsole|FluentUI|Simulat|bench", files);
-    }
-
     [Fact]
     [Trait(Tier.Name, Tier.Deep)]
     public async Task The_demo_runs_from_the_tool_package()

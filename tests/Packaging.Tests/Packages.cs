@@ -24,7 +24,9 @@ public sealed class Packages : IDisposable
         if (Environment.GetEnvironmentVariable("MASSIF_TEST_PACKAGES") is { Length: > 0 } existing) return existing;
         var directory = _directory["the packages"];
         // Publishing takes minutes. Without MASSIF_TEST_PROGRAM, the script publishes the program itself.
-        await Bash.RunAsync("""PUBLISHED=${MASSIF_TEST_PROGRAM:-} packaging/build "$1" """, directory);
+        // Only the deep tier has time to compile the native agent.
+        var agent = Tier.IsDeep ? "native" : "trimmed";
+        await Bash.RunAsync("""PUBLISHED=${MASSIF_TEST_PROGRAM:-} AGENT_BUILD=$2 packaging/build "$1" """, directory, agent);
         return directory;
     }
 }
