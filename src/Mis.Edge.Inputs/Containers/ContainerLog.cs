@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Serialization;
 using Massif.Get.Parsers;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
@@ -10,6 +11,10 @@ namespace Massif.Mis.Edge.Inputs.Containers;
 /// <param name="Lines">How many lines with this time were read. Some engines write only whole seconds.</param>
 internal readonly record struct SourcePosition(long Time, int Lines)
 {
+    /// <summary>Gets the number of a mark for the last line. It rises unless the time goes back, or very many lines have the same.</summary>
+    [JsonIgnore]
+    public long Number => Time + Lines;
+
     /// <summary>Returns the position after a line with a time.</summary>
     public SourcePosition After(long time) => new(time, time == Time ? Lines + 1 : 1);
 }
@@ -27,6 +32,14 @@ internal sealed record LogPosition(SourcePosition Output, SourcePosition Error, 
     /// <summary>Gets the position in a log that was not read yet.</summary>
     public static LogPosition Start { get; } = new(default, default);
 
+    /// <summary>Gets how often the number of the standard output has not risen. Each time, its messages get another origin.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long OutputSetbacks { get; init; }
+
+    /// <summary>Gets the same for the standard error.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long ErrorSetbacks { get; init; }
+
     /// <summary>Gets the second from which on the engine is asked.</summary>
     [JsonIgnore]
     public long Since => Repeated.Select(line => line.Place.Time / Second).Append(Recent).Min();
@@ -43,7 +56,14 @@ internal sealed record LogPosition(SourcePosition Output, SourcePosition Error, 
     public SourcePosition Of(int source) => source == 0 ? Output : Error;
 
     /// <summary>Returns this position with another one for a source.</summary>
-    public LogPosition With(int source, SourcePosition after) => source == 0 ? this with { Output = after } : this with { Error = after };
+    public LogPosition With(int source, SourcePosition after)
+    {
+        var setbacks = SetbacksOf(source) + (after.Number > Of(source).Number ? 0 : 1);
+        return source == 0 ? this with { Output = after, OutputSetbacks = setbacks } : this with { Error = after, ErrorSetbacks = setbacks };
+    }
+
+    /// <summary>Returns how often the number of a source has not risen.</summary>
+    public long SetbacksOf(int source) => source == 0 ? OutputSetbacks : ErrorSetbacks;
 }
 
 /// <summary>Recognises what was read before, when the engine repeats it.</summary>
@@ -66,7 +86,7 @@ internal sealed class Repetition(SourcePosition last)
 }
 
 /// <summary>Reads the log of one container as it grows.</summary>
-internal sealed class ContainerLog(Engine engine, ContainersOptions options, InputContext context)
+internal sealed class ContainerLog(Engine engine, ContainersOptions options, InputContext context, InputOrigins origins)
 {
     /// <summary>The memory for reading, in bytes.</summary>
     public const int BufferBytes = 16 * 1024;
@@ -82,7 +102,7 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
         await using var stream = await engine.LogsAsync(followed.Container.Id, followed.Position.Since, cancel);
         if (stream is null) return false;
         var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax, followed.Position.Open);
-        var messages = new ContainerMessages(followed, options, context);
+        var messages = new ContainerMessages(followed, options, context, origins);
         var (buffer, lines) = (new byte[BufferBytes], new List<LogLine>());
         try
         {

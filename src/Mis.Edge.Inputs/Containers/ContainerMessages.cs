@@ -1,11 +1,13 @@
 using System.Buffers;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Settings;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 
 /// <summary>Passes on the new lines of a container, joined for each source if the input has <c>multiline</c>.</summary>
 /// <remarks>The position moves only when a message is passed on, so the engine repeats an unfinished one after a restart.</remarks>
-internal sealed class ContainerMessages(FollowedContainer followed, ContainersOptions options, InputContext context)
+internal sealed class ContainerMessages(FollowedContainer followed, ContainersOptions options, InputContext context, InputOrigins origins)
 {
     // How far the position may be ahead of an unfinished message. It is less than what LogPosition.Since goes back.
     private const long LeadNanosecondsMax = 3_000_000_000;
@@ -14,6 +16,7 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
 
     private readonly Repetition[] _repetitions = [new(followed.Position.Output), new(followed.Position.Error)];
     private readonly Unfinished?[] _unfinished = new Unfinished?[2];
+    private readonly (long Setbacks, UInt128 Origin)?[] _origins = new (long, UInt128)?[2];
 
     /// <summary>Waits for a read of the log. If that takes a while, the unfinished messages are complete.</summary>
     public async Task<int> WaitAsync(Task<int> read)
@@ -43,8 +46,9 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
         var after = before.After(line.Time ?? before.Time);
         if (options.Lines is null)
         {
-            await PassAsync(line.Text, line.Time);
-            Move(followed.Position.With(source, after), open);
+            var position = followed.Position.With(source, after);
+            await PassAsync(line.Text, line.Time, MarkOf(position, source));
+            Move(position, open);
             return;
         }
 
@@ -69,11 +73,12 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
         var position = followed.Position.With(source, message.End);
         if (_unfinished[1 - source] is { } other && message.End.Time - other.Time > LeadNanosecondsMax)
         {
-            await PassAsync(other.ToArray(), other.Time);
-            (position, _unfinished[1 - source]) = (position.With(1 - source, other.End), null);
+            position = position.With(1 - source, other.End);
+            await PassAsync(other.ToArray(), other.Time, MarkOf(position, 1 - source));
+            _unfinished[1 - source] = null;
         }
 
-        await PassAsync(message.ToArray(), message.Time);
+        await PassAsync(message.ToArray(), message.Time, MarkOf(position, source));
         _unfinished[source] = null;
         Move(position, open);
     }
@@ -81,10 +86,19 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
     // In one step, because the position is saved meanwhile.
     private void Move(LogPosition position, OpenLine? open) => followed.Position = open is { } line ? position.With(line) : position;
 
-    private async ValueTask PassAsync(byte[] text, long? time)
+    private SourceMark MarkOf(LogPosition after, int source)
+    {
+        var setbacks = after.SetbacksOf(source);
+        if (_origins[source]?.Setbacks != setbacks)
+            _origins[source] = (setbacks, origins.Of(FormattableString.Invariant($"{followed.Container.Id} {source} {setbacks}")));
+        return new(_origins[source]!.Value.Origin, after.Of(source).Number);
+    }
+
+    private async ValueTask PassAsync(byte[] text, long? time, SourceMark mark)
     {
         if (text.Length == 0) return;
-        await context.Sink.Message(context.Number, text, peer: null, ContainerLog.FactsOf(followed.Container) with { Time = time });
+        var facts = ContainerLog.FactsOf(followed.Container) with { Time = time };
+        await context.Sink.MarkedMessage(context.Number, text, time is null ? default : mark, facts); // Only a time identifies a line.
     }
 
     private sealed class Unfinished(long? time)

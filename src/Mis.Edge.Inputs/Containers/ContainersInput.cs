@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Settings;
+using Massif.Storage.Marks;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
@@ -32,6 +33,7 @@ internal sealed partial class ContainersInput : IInput
     private readonly Dictionary<string, FollowedContainer> _containers = new(StringComparer.Ordinal);
     private readonly Engine _engine;
     private readonly PositionSaver _saver;
+    private readonly InputOrigins _origins;
     private readonly Dictionary<string, Container?> _unexplained = new(StringComparer.Ordinal); // Null for one that is gone.
     private readonly ContainerLog _log;
     private readonly List<long> _outOfOrder = [];
@@ -46,7 +48,8 @@ internal sealed partial class ContainersInput : IInput
     public ContainersInput(ContainersOptions options, InputContext context)
     {
         (_options, _context, _engine, _saver) = (options, context, new(options.Socket), new(context));
-        _log = new(_engine, options, context);
+        _origins = new(options.Name, context);
+        _log = new(_engine, options, context, _origins);
     }
 
     public IReadOnlyList<InputCounter> Counters =>
@@ -81,6 +84,7 @@ internal sealed partial class ContainersInput : IInput
             }
 
             if (_isFirst) await LookFirstAsync(end.Token);
+            else _origins.Begin(hasPosition: true, _options.From);
             await WatchAsync(events.Reader, end.Token);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
@@ -125,6 +129,7 @@ internal sealed partial class ContainersInput : IInput
             _containers[id] = container;
         }
 
+        _origins.Begin(hasPosition: false, _options.From);
         await _saver.EndAsync(Position().Write());
         _isFirst = false;
     }
@@ -341,7 +346,10 @@ internal sealed partial class ContainersInput : IInput
         var swarm = container.Swarm;
         labels = [("action", action), .. labels, ("service", swarm?.Service), ("service_id", swarm?.ServiceId), ("task", swarm?.Id)];
         var more = labels.SelectMany(label => ContainerLog.Label(label.Name, label.Value ?? ""));
-        return _context.Sink.Message(_context.Number, Encoding.UTF8.GetBytes(text), peer: null, facts with
+        // Events can be out of order, so each has its own origin. The position tells equal ones apart.
+        var name = FormattableString.Invariant($"{container.Id} {time} {_events.After(time).Lines} {_outOfOrder.Count} {text}");
+        var mark = new SourceMark(_origins.OfMessage(name), 1);
+        return _context.Sink.MarkedMessage(_context.Number, Encoding.UTF8.GetBytes(text), mark, facts with
         {
             App = App,
             Time = time,

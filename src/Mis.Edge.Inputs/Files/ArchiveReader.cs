@@ -1,3 +1,4 @@
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
 using Microsoft.Win32.SafeHandles;
@@ -11,12 +12,14 @@ namespace Massif.Mis.Edge.Inputs.Files;
 /// </remarks>
 /// <param name="options">The settings of the input.</param>
 /// <param name="context">The input.</param>
-internal sealed class ArchiveReader(FilesOptions options, InputContext context) : IDisposable
+/// <param name="origins">Those of the input.</param>
+internal sealed class ArchiveReader(FilesOptions options, InputContext context, InputOrigins origins) : IDisposable
 {
     private FollowedFile? _file;
     private FileRange? _range;
     private LineReader? _lines;
     private long _taken;
+    private UInt128 _origin;
 
     /// <summary>Returns whether a file has to wait for another one.</summary>
     public bool IsBusyFor(FollowedFile file) => _file != file && _file is { Missing: null } && _range is { Handle.IsClosed: false };
@@ -53,6 +56,7 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context) 
             var isReread = file.Form.IsEvtx && (file.Position.Unpacked is not null || file.Position.Offset != file.Length);
             (_file, _range) = (file, new(file.Handle!, isReread ? 0 : file.Position.Offset));
             _lines = new(_range, options.Messages.BytesMax, file.Path, options.Lines);
+            _origin = OriginOf(file);
         }
 
         var (lines, saved, last) = (_lines!, file.Position.Unpacked, default(byte[]));
@@ -64,7 +68,7 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context) 
                 if (++_taken == saved?.Messages && FilePosition.MarkOf(line.Span) != saved.Mark) return ReadResult.OtherContents;
                 if (_taken <= count) continue;
                 var message = line.ToArray();
-                await context.Sink.Message(context.Number, message, peer: null, file.Facts);
+                await context.Sink.MarkedMessage(context.Number, message, new(_origin, _taken), file.Facts);
                 (count, last) = (_taken, message);
             }
         }
@@ -85,6 +89,15 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context) 
         var end = FilePosition.At(file.Handle!, _range!.Position); // Appended members begin here.
         file.Position = end with { Skips = false, Unpacked = isEvtx ? file.Position.Unpacked ?? new(0, "") : null };
         return ReadResult.AtEnd;
+    }
+
+    /// <summary>The marks count messages, so each change of the file or of the way it is split needs another origin.</summary>
+    private UInt128 OriginOf(FollowedFile file)
+    {
+        var status = FileStatus.Of(file.Handle!) ?? throw new IOException("cannot stat the file");
+        var end = FilePosition.At(file.Handle!, status.Length);
+        return origins.Of(FormattableString.Invariant(
+            $"{file.Origin.Name} {file.Position.Offset} {end.Offset} {end.Mark} {status.Modified} {options.Lines}"));
     }
 
     private sealed class FileRange(SafeFileHandle handle, long offset) : ReadOnlyStream

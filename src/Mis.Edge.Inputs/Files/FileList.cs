@@ -42,6 +42,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             var file = new FollowedFile(one.Path, new(one.Device, one.Inode))
             {
                 Position = one.Position,
+                Origin = one.Origin is { } origin ? new(origin) : FileOrigin.Named(one.Path).Next(new(one.Device, one.Inode)),
                 Length = one.Position.Offset,
                 Modified = one.Modified,
                 IsDone = one.IsDone,
@@ -61,7 +62,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     public SavedFiles Save() => new(SavedFiles.Current, [.. _files.Values.Where(file => !IsSpent(file)).Select(file =>
         new SavedFile(
             file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target,
-            file.Owner))]);
+            file.Owner, file.Origin.Name))]);
 
     /// <summary>Looks which files there are.</summary>
     /// <param name="isFirst">Whether the input runs for the first time.</param>
@@ -95,6 +96,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         var rest = file.Position.Offset == 0 ? null : FindCopy(file); // Every file would fit at offset 0.
         if (rest is null) CountLoss(file, "was truncated or overwritten");
         if (rest?.Previous == file) rest = null;
+        file.PassOriginTo(rest?.Position == file.Position ? rest : null);
         (file.Position, file.Exhausted, HasMoved) = (FilePosition.Start, null, true);
         AddBetween(rest, file.Modified, file);
     }
@@ -166,6 +168,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private FollowedFile New(string path, string pattern, in FileStatus status) => new(path, status.Identity)
     {
         Pattern = pattern,
+        Origin = FileOrigin.Of(path, status),
         Owner = status.Owner,
         Length = status.Length,
         Modified = status.Modified,
@@ -184,11 +187,19 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             FollowedFile? previous = null;
             foreach (var file in samePath.OrderBy(file => listed.Contains(file.Identity)).ThenBy(file => file.Modified))
                 (file.Previous, previous) = (previous, file);
-            if (previous is { Position: { Offset: 0, Unpacked: null } } empty && listed.Contains(empty.Identity))
-                AddBetween(empty.Previous, empty.Modified + 1, empty);
+            if (previous is { Position: { Offset: 0, Unpacked: null } } empty && listed.Contains(empty.Identity)) AddCopies(empty);
         }
 
         _isOrdered = true;
+    }
+
+    /// <summary>The oldest copy has the lines that were read after the position of the empty file was saved.</summary>
+    private void AddCopies(FollowedFile empty)
+    {
+        var (before, oldest) = (empty.Previous, empty);
+        AddBetween(before, empty.Modified + 1, empty);
+        while (oldest.Previous != before) oldest = oldest.Previous!;
+        if (oldest != empty) empty.PassOriginTo(oldest);
     }
 
     /// <summary>
@@ -235,7 +246,9 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             file.Position = other.Position;
             if (TryOpen(file, file.Path))
             {
-                if (other.Path == file.Path) Remove(other);
+                if (other.Path != file.Path) break;
+                other.PassOriginTo(file);
+                Remove(other);
                 break;
             }
 

@@ -66,6 +66,7 @@ internal sealed record ArchivePosition(long Messages, string Mark);
 /// <param name="Missing">Since when it cannot be found; null if it is there.</param>
 /// <param name="Target">Where the links in its path led; null if there were none.</param>
 /// <param name="Owner">The number of its user; null if it is not known.</param>
+/// <param name="Origin">The <see cref="FileOrigin.Name"/> of its messages; null in the position of a release without marks.</param>
 internal sealed record SavedFile(
     string Path,
     ulong Device,
@@ -75,7 +76,8 @@ internal sealed record SavedFile(
     bool IsDone,
     DateTimeOffset? Missing,
     string? Target = null,
-    uint? Owner = null);
+    uint? Owner = null,
+    string? Origin = null);
 
 /// <summary>The saved position of the input.</summary>
 /// <param name="Version">The version of this form.</param>

@@ -1,7 +1,9 @@
 using Massif.Get.Evtx;
 using Massif.Get.Tables;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs.Files;
 
@@ -21,7 +23,8 @@ internal enum ReadResult : byte
 /// <summary>Reads the messages after the position of a file, and passes them on.</summary>
 /// <param name="options">The settings of the input.</param>
 /// <param name="context">The input.</param>
-internal sealed class FileReader(FilesOptions options, InputContext context)
+/// <param name="origins">Those of the input.</param>
+internal sealed class FileReader(FilesOptions options, InputContext context, InputOrigins origins)
 {
     /// <inheritdoc cref="MessageCutter.WindowBytes" />
     public const int WindowBytes = MessageCutter.WindowBytes;
@@ -56,6 +59,9 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
         var capacity = file.Form.Utf16 is null ? BufferBytes : _buffer.Length;
         var length = Fill(file, position.Offset - start, capacity);
         if (length < start || FilePosition.MarkOf(_buffer.AsSpan(0, start)) != position.Mark) return ReadResult.OtherContents;
+        // After the read, so that it covers these bytes. At offset 0, nothing else would show that the file was written anew.
+        var isUnverified = length > start && (file.Origin.StoredOffset is null || position.Offset == 0);
+        if (isUnverified && !await TryVerifyAsync(file, cancel)) return ReadResult.More;
 
         var (isConverted, isWhole) = (file.Form.Utf16 is not null || file.Form.IsCrOnly, true);
         var text = isConverted
@@ -69,7 +75,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
             while (!cancel.IsCancellationRequested && _splitter.TryTake(text, place, end, out var part))
             {
                 var message = table.Read(part.Message);
-                if (!message.IsEmpty) await context.Sink.Message(context.Number, message.ToArray(), peer: null, file.Facts);
+                if (!message.IsEmpty) await context.Sink.MarkedMessage(context.Number, message.ToArray(), MarkOf(part), file.Facts);
                 if (part.Skipped > 0) Interlocked.Add(ref _skipped, part.Skipped);
                 (place, file.AwaitsRestSince) = (part.Next, null);
                 if (end is FileEnd.Overdue or FileEnd.StreamQuiet) end = FileEnd.Open; // A later message gets its own time.
@@ -77,7 +83,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
         }
         finally
         {
-            var at = isConverted ? _converted.RawOffsetOf(place.At) : place.At;
+            var at = RawOffsetOf(place.At);
             var offset = position.Offset + at - start;
             var marked = FilePosition.MarkedAt(offset);
             if (at >= marked) // Not if the conversion has only stepped back to the start of a character.
@@ -90,6 +96,18 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
         if (file.Continuations != _splitter.Continuations) (file.Continuations, file.AwaitsRestSince) = (_splitter.Continuations, null);
         file.AwaitsRestSince = _splitter.AwaitsRest ? file.AwaitsRestSince ?? context.Time.GetTimestamp() : null;
         return hasMore || cancel.IsCancellationRequested ? ReadResult.More : ReadResult.AtEnd;
+
+        int RawOffsetOf(int at) => isConverted ? _converted.RawOffsetOf(at) : at;
+
+        SourceMark MarkOf(in LogPart part)
+        {
+            // The numbers must rise, so a message that is interleaved with later ones has that of its first line.
+            var at = RawOffsetOf(part.IsInterleaved ? part.Next.At : part.End);
+            var (first, stored) = (position.Offset - start, file.Origin.StoredOffset);
+            // Such a message may have got more lines since it was stored.
+            if (part.IsInterleaved && first + at <= stored && first + RawOffsetOf(part.End) > stored) return default;
+            return file.Origin.MarkAt(first + at, _buffer.AsSpan(0, at));
+        }
     }
 
     /// <summary>Determines how an open file stores its text, unless that is already certain.</summary>
@@ -110,6 +128,19 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
         // After copytruncate a file can begin with a hole of any size. Then the text near the position decides.
         var from = head.ContainsAnyExcept((byte)0) ? 0 : Math.Max(0, file.Position.Offset - FirstSampleBytes) & ~1L;
         file.Form = TextForm.Of(_buffer.AsSpan(0, Fill(file, from, _buffer.Length)));
+    }
+
+    private async Task<bool> TryVerifyAsync(FollowedFile file, CancellationToken cancel)
+    {
+        try
+        {
+            await file.Origin.VerifyAsync(file, origins, context, cancel);
+            return true;
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            return false;
+        }
     }
 
     /// <summary>The columns are not saved with the position, so a file that is resumed has its header read again.</summary>

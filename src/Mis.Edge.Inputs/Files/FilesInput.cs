@@ -38,14 +38,16 @@ internal sealed partial class FilesInput : IInput
     private readonly FileReader _reader;
     private readonly ArchiveReader _archives;
     private readonly PositionSaver _saver;
+    private readonly InputOrigins _origins;
     private bool _isFirst;
     private bool _isRestored;
     private long _failures;
 
     public FilesInput(FilesOptions options, InputContext context)
     {
-        (_options, _context, _archives) = (options, context, new(options, context));
-        (_files, _reader, _saver) = (new(options, context), new(options, context), new(context));
+        (_options, _context, _origins) = (options, context, new(options.Name, context));
+        (_reader, _archives) = (new(options, context, _origins), new(options, context, _origins));
+        (_files, _saver) = (new(options, context), new(context));
     }
 
     public IReadOnlyList<InputCounter> Counters =>
@@ -66,6 +68,7 @@ internal sealed partial class FilesInput : IInput
 
     public async Task RunAsync(CancellationToken cancel)
     {
+        _origins.Begin(hasPosition: !_isFirst, _options.From);
         _files.Look(_isFirst);
         if (_isFirst) await _saver.EndAsync(_files.Save().Write()); // From now on, new files are read from their beginning.
         _isFirst = false;

@@ -33,6 +33,9 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets how far it was read.</summary>
     public FilePosition Position { get; set; } = FilePosition.Start;
 
+    /// <summary>Gets or sets the origin of its messages.</summary>
+    public required FileOrigin Origin { get; set; }
+
     /// <summary>Gets or sets how it stores its text.</summary>
     public TextForm Form { get; set; }
 
@@ -112,6 +115,13 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
         Stamp = (status.Changed, time.GetElapsedTime(_stampSeenAt, now) >= ChangeTimeStep);
         if (status.Length != Length) (Length, ChangedAt) = (status.Length, now);
         else if (Length == Exhausted?.Length && Stamp == ReadStamp) ExhaustedAt = now;
+    }
+
+    /// <summary>Gives its origin to the file that has its former contents, if there is one, and takes the next.</summary>
+    public void PassOriginTo(FollowedFile? copy)
+    {
+        copy?.Origin = new(Origin.Name);
+        Origin = Origin.Next(Identity);
     }
 
     /// <summary>Opens it under a path.</summary>

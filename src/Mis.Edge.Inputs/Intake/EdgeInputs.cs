@@ -136,13 +136,13 @@ internal sealed partial class EdgeInputs : IDisposable
     private async Task RunInTurnAsync(int number, CancellationToken cancel)
     {
         var options = _options[number];
-        var (position, turns) = (new StateFile(Path.Combine(_directory, options.Name)), options.IsOnce ? 1 : 0);
+        var turns = options.IsOnce ? 1 : 0;
         while (!cancel.IsCancellationRequested)
         {
             // The input begins at the end, so any delay would skip lines that are written after the command is reported as active.
             using var wake = CancellationTokenSource.CreateLinkedTokenSource(cancel, _commands.NextChange);
             // What is written while the detail is off is not wanted later either. A restart while it is on keeps the position.
-            if (!IsDemanded(options) && File.Exists(position.Path)) File.Delete(position.Path);
+            if (!IsDemanded(options)) ForgetPosition(options);
             if (MayRun(options))
             {
                 using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -165,6 +165,14 @@ internal sealed partial class EdgeInputs : IDisposable
 
             await NextAsync(wake.Token);
         }
+    }
+
+    /// <summary>The ID of the reading goes first, because without the position it would show a loss.</summary>
+    private void ForgetPosition(InputOptions input)
+    {
+        var directory = Path.Combine(_directory, input.Name);
+        StateFile[] files = [new(directory, InputOrigins.FileName), new(directory)];
+        foreach (var file in files.Where(file => File.Exists(file.Path))) File.Delete(file.Path);
     }
 
     private static async Task NextAsync(CancellationToken cancel) =>

@@ -22,6 +22,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private readonly PositionSaver _saver = new(context);
+    private readonly InputOrigins _origins = new(options.Name, context);
     private JournalPosition? _position;
     private bool _isRestored;
     private bool _hasMoved;
@@ -32,6 +33,8 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
     private long _lost;
 
     public long Lost => Interlocked.Read(ref _lost);
+
+    private JournalMarks Marks => field ??= new(_origins);
 
     private string Filter => string.Join(' ', Selection());
 
@@ -46,6 +49,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
     public async Task RunAsync(CancellationToken cancel)
     {
         if (_position is null) await BeginAsync(cancel);
+        else _origins.Begin(hasPosition: true, options.From);
         while (!cancel.IsCancellationRequested)
         {
             var now = Look();
@@ -87,6 +91,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         if (options.From == FirstRead.End)
             await RunAsync([.. Selection(), "--lines=1"], entry => ValueTask.FromResult((last = entry.Cursor).Length > 0), cancel);
         if (cancel.IsCancellationRequested) return;
+        _origins.Begin(hasPosition: false, options.From);
         _position = new(last, Filter);
         await _saver.EndAsync(_position.Write());
     }
@@ -107,8 +112,9 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
             if (expectsLast && !isLast) CountLoss(before.Cursor, entry.Cursor);
             expectsLast = false;
             if (isLast) return true;
-            await context.Sink.Message(context.Number, entry.Message, peer: null, entry.Facts);
-            (_position, _hasMoved, _isLossTold) = (new(entry.Cursor, Filter), true, false);
+            var after = new JournalPosition(entry.Cursor, Filter);
+            await context.Sink.MarkedMessage(context.Number, entry.Message, Marks.Next(after), entry.Facts);
+            (_position, _hasMoved, _isLossTold) = (after, true, false);
             Save();
             return !cancel.IsCancellationRequested;
         }

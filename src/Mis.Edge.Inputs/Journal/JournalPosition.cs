@@ -21,6 +21,15 @@ internal sealed record JournalPosition(string Cursor, string Filter)
     /// <summary>Returns the contents of the file.</summary>
     public byte[] Write() => Encoding.UTF8.GetBytes($"{Cursor}\n{Filter}\n");
 
+    /// <summary>Returns the sequence and the boot of the entry, and its number in the sequence; null if the cursor lacks one.</summary>
+    public (string Sequence, long Number)? Place()
+    {
+        var parts = Parts(Cursor);
+        return parts.TryGetValue("s", out var sequence) && parts.TryGetValue("b", out var boot) && Number(parts) is { } number
+            ? ($"{sequence} {boot}", number)
+            : null;
+    }
+
     /// <summary>
     /// Returns whether two cursors are those of one entry. Its place in the sequence changes when the journal is moved from memory to the
     /// disk. Its boot, times and hash remain.

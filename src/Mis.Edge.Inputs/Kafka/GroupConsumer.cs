@@ -23,7 +23,7 @@ internal sealed class GroupConsumer : IDisposable
 
     /// <summary>Creates the client. It does not wait for a broker.</summary>
     /// <exception cref="IOException">A certificate, the password or the library is not available.</exception>
-    public GroupConsumer(KafkaOptions options, KafkaErrors errors, TimeProvider time)
+    public GroupConsumer(KafkaOptions options, KafkaErrors errors, PartitionMarks marks, TimeProvider time)
     {
         (_options, _errors, _time) = (options, errors, time);
         try
@@ -31,7 +31,11 @@ internal sealed class GroupConsumer : IDisposable
             _consumer = new ConsumerBuilder<Ignore, byte[]>(KafkaSettings.Of(options))
                 .SetErrorHandler((_, error) => OnError(error))
                 .SetLogHandler((_, entry) => errors.Add(entry))
-                .SetOffsetsCommittedHandler((_, result) => errors.Add(result))
+                .SetOffsetsCommittedHandler((_, result) =>
+                {
+                    errors.Add(result);
+                    marks.OnCommitted(result);
+                })
                 .SetPartitionsAssignedHandler((_, partitions) => StartOffsets(partitions))
                 .Build();
         }

@@ -10,6 +10,7 @@ internal sealed class KafkaInput(KafkaOptions options, InputContext context) : I
 {
     private readonly KafkaErrors _errors = new(options.Name, context);
     private readonly Dictionary<string, MessageFacts> _facts = options.Topics.ToDictionary(topic => topic, FactsOf);
+    private readonly PartitionMarks _marks = new(options, context);
     private GroupConsumer? _consumer;
     private long _stored;
 
@@ -19,7 +20,7 @@ internal sealed class KafkaInput(KafkaOptions options, InputContext context) : I
     public void Open()
     {
         Dispose();
-        _consumer = new(options, _errors, context.Time);
+        _consumer = new(options, _errors, _marks, context.Time);
     }
 
     public async Task RunAsync(CancellationToken cancel)
@@ -65,11 +66,12 @@ internal sealed class KafkaInput(KafkaOptions options, InputContext context) : I
         foreach (var message in batch)
         {
             if (!context.Sink.ReadsToTheEnd) cancel.ThrowIfCancellationRequested(); // Otherwise a stop finishes the batch.
-            foreach (var record in RecordsOf(message.Message.Value, _facts[message.Topic]))
+            var first = _marks.Of(message);
+            foreach (var (index, record) in RecordsOf(message.Message.Value, _facts[message.Topic]).Index())
             {
                 // A copy, so that a message in the host's queue does not keep a large value in memory.
                 var (text, facts) = record.CutTo(options.Messages.BytesMax);
-                await context.Sink.Message(context.Number, text.ToArray(), peer: null, facts);
+                await context.Sink.MarkedMessage(context.Number, text.ToArray(), PartitionMarks.OfRecord(first, index), facts);
             }
         }
 

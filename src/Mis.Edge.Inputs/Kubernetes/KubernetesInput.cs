@@ -15,11 +15,13 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
 
     private readonly Dictionary<string, PodLog> _logs = [];
     private readonly HashSet<string> _failed = []; // Until the next scan.
-    private readonly FileReader _reader = new(new(options.Name) { Messages = options.Messages, Lines = options.Common.Lines }, context);
+    private readonly InputOrigins _origins = new(options.Name, context);
     private readonly PositionSaver _saver = new(context);
     private readonly PodCache? _pods = options is { Api: not null, Common.Logs: true } ? new(options, context) : null;
+    private FileReader? _reader;
     private PodRecorder? _recorder;
     private bool? _skipsExisting;
+    private bool _hasPosition;
     private string? _error, _newError;
     private long _failures;
 
@@ -28,7 +30,7 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
 
     public IReadOnlyList<InputCounter> Counters =>
     [
-        new("massif_listener_skipped_bytes_total", _reader.Skipped),
+        new("massif_listener_skipped_bytes_total", _reader?.Skipped ?? 0),
         new("massif_listener_log_errors_total", _failures),
         new("massif_listener_api_errors_total", (_pods?.Failures ?? 0) + (_recorder?.Failures ?? 0)),
     ];
@@ -39,6 +41,8 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
         if (options.Channel is not null) _recorder = new(options, context);
         var saved = _saver.Read(KubernetesJson.Default.Positions);
         foreach (var (path, position) in saved ?? []) Add(path)?.Position = position;
+        _reader = new(new(options.Name) { Messages = options.Messages, Lines = options.Common.Lines }, context, _origins);
+        _hasPosition = saved is not null;
         _skipsExisting = saved is null && options.Common.From == FirstRead.End;
     }
 
@@ -58,6 +62,9 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
 
     private async Task ReadAsync(CancellationToken cancel)
     {
+        _origins.Begin(_hasPosition, options.Common.From);
+        // Without a position, a crash would begin another reading, which repeats the lines.
+        if (!_hasPosition && _skipsExisting == false) await _saver.EndAsync(Positions());
         var (scanned, hasMoved, archive) = (default(long?), true, default(PodLog));
         while (!cancel.IsCancellationRequested)
         {
@@ -68,7 +75,7 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
                 var before = log.Position;
                 try
                 {
-                    hasMore |= await log.ReadAsync(_reader, _pods, mayDecompress: archive?.HasArchive != true, cancel);
+                    hasMore |= await log.ReadAsync(_reader!, _pods, mayDecompress: archive?.HasArchive != true, cancel);
                 }
                 catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
                 {

@@ -141,7 +141,8 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
     }
 
     private FollowedFile? Follow(string at, FileStatus status) =>
-        new FollowedFile(path, status.Identity) is var file && file.TryOpen(at, _needsArchive ? null : context.FileGuard) ? file : null;
+        new FollowedFile(path, status.Identity) { Origin = FileOrigin.Named($"{path} {Position.Id}") } is var file
+            && file.TryOpen(at, _needsArchive ? null : context.FileGuard) ? file : null;
 
     // A temporary copy has the offsets that the file had before its compression.
     private FollowedFile? Decompress(string archive)

@@ -5,9 +5,9 @@ using Microsoft.Extensions.Logging;
 namespace Massif.Mis.Edge.Inputs.Positions;
 
 /// <summary>
-/// Saves the position of an input after the events before it are durable in the spool. So a crash never skips events. It repeats those
-/// since the last saved position, which are the events of about a quarter of a second. While the pipeline keeps one of the events, the
-/// position waits for it, and the input reads on.
+/// Saves the position of an input after the events before it are durable in the spool. So a crash never skips events. The input reads
+/// those of about a quarter of a second again, and their marks keep them from being stored twice. While the pipeline keeps one of the
+/// events, the position waits for it, and the input reads on.
 /// </summary>
 /// <remarks>The methods are called by one thread at a time, between two messages.</remarks>
 /// <param name="context">The input.</param>
@@ -50,7 +50,7 @@ internal sealed partial class PositionSaver(InputContext context)
     public async Task EndAsync(byte[] position)
     {
         Begin(position, context.Sink.MessagesDurable(context.Number)); // This also ends the wait of the position before.
-        // A successor would repeat what came after the old position.
+        // A successor would read again what came after the old position.
         if (context.Shutdown is { } shutdown) await _saving.WaitAsync(shutdown).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _saving.WaitAsync(LongestEnd, context.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -83,6 +83,6 @@ internal sealed partial class PositionSaver(InputContext context)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "cannot write {File}: {Reason}. After a crash, events since the last saved position will be read twice")]
+        Message = "cannot write {File}: {Reason}. After a crash, events since the last saved position may be stored twice")]
     private static partial void LogFailure(ILogger logger, string file, string reason);
 }

@@ -18,6 +18,9 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode);
 /// <param name="Owner">The number of its user.</param>
 internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, long Changed, bool IsDeleted, uint Owner)
 {
+    /// <summary>Gets when it was created; null if its file system does not tell. Files with the same number differ in it.</summary>
+    public long? Created { get; init; }
+
     /// <summary>Returns the status of the file at a path; null if there is none, or it is a directory, device or pipe.</summary>
     public static FileStatus? Of(string path) => EntryStatus.Of(path)?.File;
 
@@ -36,12 +39,14 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
     private const int CurrentDirectory = -100;
     private const int EmptyPath = 0x1000;
     private const uint BasicFields = 0x7ff;
+    private const uint CreatedField = 0x800;
     private const int ResultBytes = 256;
     private const int NamesAt = 16;
     private const int OwnerAt = 20;
     private const int ModeAt = 28;
     private const int InodeAt = 32;
     private const int LengthAt = 40;
+    private const int CreatedAt = 80;
     private const int ChangedAt = 96;
     private const int ModifiedAt = 112;
     private const int DeviceAt = 136;
@@ -75,7 +80,7 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
     private static EntryStatus? Of(int directory, string path, int flags)
     {
         var result = new byte[ResultBytes];
-        if (Native.Status(directory, Encoding.UTF8.GetBytes(path + '\0'), flags, BasicFields, result) != 0) return null;
+        if (Native.Status(directory, Encoding.UTF8.GetBytes(path + '\0'), flags, BasicFields | CreatedField, result) != 0) return null;
         var type = MemoryMarshal.Read<ushort>(result.AsSpan(ModeAt)) & TypeMask;
         var file = new FileStatus(
             new(MemoryMarshal.Read<ulong>(result.AsSpan(DeviceAt)), MemoryMarshal.Read<ulong>(result.AsSpan(InodeAt))),
@@ -83,7 +88,10 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
             TimeOf(result.AsSpan(ModifiedAt)),
             TimeOf(result.AsSpan(ChangedAt)),
             IsDeleted: MemoryMarshal.Read<uint>(result.AsSpan(NamesAt)) == 0,
-            Owner: MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)));
+            Owner: MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)))
+        {
+            Created = (MemoryMarshal.Read<uint>(result) & CreatedField) == 0 ? null : TimeOf(result.AsSpan(CreatedAt)),
+        };
         return new(file.Identity, file.Owner, type == Link, type == RegularFile ? file : null);
     }
 

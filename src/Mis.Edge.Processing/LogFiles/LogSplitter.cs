@@ -28,7 +28,14 @@ internal readonly record struct LogPlace(int At, bool Skips, JoinedLines Joined)
 /// <param name="Message">Its message, valid until the next part is taken; empty if it has none.</param>
 /// <param name="Next">The place after it.</param>
 /// <param name="Skipped">How many of its bytes are beyond the message limit.</param>
-internal readonly record struct LogPart(ReadOnlyMemory<byte> Message, LogPlace Next, int Skipped = 0);
+internal readonly record struct LogPart(ReadOnlyMemory<byte> Message, LogPlace Next, int Skipped = 0)
+{
+    /// <summary>Gets where the last line of its message ends. That is beyond the next place if container lines were joined.</summary>
+    public int End { get; init; } = Next.At;
+
+    /// <summary>Gets whether lines of another container stream lie between those of its message.</summary>
+    public bool IsInterleaved { get; init; }
+}
 
 /// <summary>Splits the text of a log into messages, and joins the lines of container logs for each stream.</summary>
 /// <remarks>
@@ -79,6 +86,7 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
                     var message = _joined.WrittenMemory[..Math.Min(_joined.WrittenCount, bytesMax + 1)];
                     var beyond = first.IsPartial ? 0 : Math.Max(0, line.Length - message.Length);
                     part = new(message, new(next, Skips: false, place.Joined.With(first, count)), beyond);
+                    part = WithExtent(part, new(bytes, next, first, end), count);
                     return true;
                 }
             }
@@ -88,6 +96,12 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
         var skipped = place.Skips || cut.Length > bytesMax ? cut.End - place.At - cut.Length : 0;
         part = new(text.Slice(place.At, cut.Length), new(cut.End, cut.Skips, place.Joined), skipped);
         return true;
+    }
+
+    private static LogPart WithExtent(in LogPart part, StreamLines stream, int count)
+    {
+        for (var i = 0; i < count; i++) stream.MoveNext();
+        return part with { End = stream.At, IsInterleaved = stream.HasPassedOthers };
     }
 
     private static bool TryLine(ReadOnlySpan<byte> bytes, int at, FileEnd end, out ReadOnlySpan<byte> line, out int next)
@@ -186,7 +200,11 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
     private ref struct StreamLines(ReadOnlySpan<byte> bytes, int at, ContainerLine first, FileEnd end)
     {
         private readonly ReadOnlySpan<byte> _bytes = bytes;
-        private int _at = at;
+
+        /// <summary>Gets where the line after the current one begins.</summary>
+        public int At { get; private set; } = at;
+
+        public bool HasPassedOthers { get; private set; }
 
         public ContainerLine Current { get; private set; } = first;
 
@@ -201,10 +219,11 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
 
         public bool MoveNext()
         {
-            while (TryLine(_bytes, _at, end, out var line, out var after))
+            while (TryLine(_bytes, At, end, out var line, out var after))
             {
-                _at = after;
+                At = after;
                 if (ContainerLine.Of(line) is not { } next || (next.Tag < 0) != (Current.Tag < 0)) return false;
+                HasPassedOthers |= next.IsError != Current.IsError;
                 if (next.IsError != Current.IsError) continue;
                 Line = line;
                 (Current, Count) = (next, Count + 1);

@@ -3,13 +3,15 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 
-/// <summary>Records whole messages, and lets a test wait for them.</summary>
+/// <summary>Records whole messages, drops repeats by their marks as an edge does, and lets a test wait for them.</summary>
 internal sealed class MessageSink : IInputSink
 {
     private readonly List<(byte[] Bytes, IPEndPoint? Peer, MessageFacts? Known)> _messages = [];
+    private readonly MarkTable _marks = new();
     private (byte[] Bytes, Task Room)? _blocked;
 
     /// <summary>Gets or sets what the input waits for before it takes data.</summary>
@@ -34,6 +36,11 @@ internal sealed class MessageSink : IInputSink
 
     public int PromptQuestions { get; private set; }
 
+    /// <summary>Gets or sets whether it stores marks, which an edge below their feature level does not.</summary>
+    public bool HasMarks { get; set; } = true;
+
+    public int Repeats { get; private set; }
+
     public IReadOnlyList<string> Texts => [.. Messages.Select(message => Encoding.UTF8.GetString(message.Bytes))];
 
     /// <summary>Waits for this number of messages, and returns them.</summary>
@@ -44,6 +51,12 @@ internal sealed class MessageSink : IInputSink
             () => $"{Messages.Count} of {count} messages: {string.Join(" | ", Texts.TakeLast(5))}");
         return Texts;
     }
+
+    public Task SeeAsync(string text) =>
+        Wait.UntilAsync(() => Task.FromResult(Texts.Contains(text)), () => $"no {text} in {string.Join(" | ", Texts.TakeLast(5))}");
+
+    /// <summary>From now on an input ends as in a crash: its messages are stored, and it never learns that.</summary>
+    public void KeepPositionsUnsaved() => OnDurable = () => Task.FromCanceled(new(canceled: true));
 
     /// <summary>Lets the input wait at this message, as a full spool does, until the test sets the result.</summary>
     public TaskCompletionSource Block(string message)
@@ -61,6 +74,21 @@ internal sealed class MessageSink : IInputSink
             _messages.Add((bytes.ToArray(), peer, known));
             return _blocked is { } blocked && bytes.Span.SequenceEqual(blocked.Bytes) ? new(blocked.Room) : new(Taken);
         }
+    }
+
+    public ValueTask MarkedMessage(int input, ReadOnlyMemory<byte> bytes, SourceMark mark, MessageFacts? known = null)
+    {
+        lock (_messages)
+        {
+            if (!HasMarks || !mark.IsSet || _marks.Advance(mark)) return Message(input, bytes, peer: null, known);
+            Repeats++;
+            return default;
+        }
+    }
+
+    public Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel)
+    {
+        lock (_messages) return Task.FromResult(_marks.NumberOf(origin));
     }
 
     public Task MessagesDurable(int input) => OnDurable();

@@ -15,6 +15,7 @@ internal sealed class ConvertedText(int capacity)
     private byte[]? _text; // Most inputs never need it.
     private int _from;
     private bool _isUtf16;
+    private (int At, int RawBytes) _mapped; // The last offset that was mapped, so that the text is walked only once.
 
     /// <summary>Converts the bytes after an offset. An incomplete character at the end is left for the next call.</summary>
     /// <param name="raw">Bytes of the file.</param>
@@ -26,7 +27,7 @@ internal sealed class ConvertedText(int capacity)
     {
         _text ??= new byte[Start + capacity];
         var isBigEndian = Encoding.BigEndianUnicode.Equals(form.Utf16);
-        (_isUtf16, _from) = (form.Utf16 is not null, start);
+        (_isUtf16, _from, _mapped) = (form.Utf16 is not null, start, (Start, 0));
         if (_isUtf16 && isOdd) _from = isBigEndian ? start - 1 : Math.Min(start + 1, raw.Length);
         var before = _from - (_isUtf16 && !isBigEndian ? 2 : 1);
         _text[0] = before < 0 ? (byte)'\n' : raw[before];
@@ -53,8 +54,9 @@ internal sealed class ConvertedText(int capacity)
     public int RawOffsetOf(int at)
     {
         if (!_isUtf16) return _from + at - Start;
-        var offset = _from;
-        foreach (var one in _text.AsSpan(Start, at - Start)) offset += one >= 0xf0 ? 4 : (one & 0xc0) == 0x80 ? 0 : 2;
-        return offset;
+        var (from, bytes) = at < _mapped.At ? (Start, 0) : _mapped;
+        foreach (var one in _text.AsSpan(from, at - from)) bytes += one >= 0xf0 ? 4 : (one & 0xc0) == 0x80 ? 0 : 2;
+        _mapped = (at, bytes);
+        return _from + bytes;
     }
 }

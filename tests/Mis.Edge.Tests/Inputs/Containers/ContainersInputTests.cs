@@ -163,7 +163,8 @@ public sealed class ContainersInputTests : IAsyncDisposable
         _engine.Write("web", "unexpected EOF", source: 3);
         using var engine = new Engine(Options.Socket);
         var container = new Container("776562".PadRight(64, '0'), "web", "nginx", "running", "", 0);
-        var log = new ContainerLog(engine, Options, new(0, _sink, TimeProvider.System));
+        var context = new InputContext(0, _sink, TimeProvider.System);
+        var log = new ContainerLog(engine, Options, context, new(Options.Name, context));
         var error = await Assert.ThrowsAsync<IOException>(() => log.ReadAsync(new(container, false), default).WaitAsync(Wait.Hang));
         Assert.EndsWith("unexpected EOF", error.Message, StringComparison.Ordinal);
         Assert.Equal(["one"], _sink.Texts);
@@ -229,6 +230,40 @@ public sealed class ContainersInputTests : IAsyncDisposable
                 yield return $"{draft.Dataset?.Text} {draft.Action?.Text}";
             }
         }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_crash_before_the_position_is_saved_repeats_no_line_and_no_event(bool hasWholeSeconds)
+    {
+        _engine.HasWholeSeconds = hasWholeSeconds;
+        await _engine.StartAsync();
+        _engine.Run("old");
+        await using (Start(Options)) await Wait.UntilAsync(() => File.Exists(Path.Combine(_directory, "state", "position")));
+        _sink.KeepPositionsUnsaved();
+        _engine.Run("web");
+        foreach (var (line, source) in new[] { ("same", 1), ("same", 1), ("error", 2) }) _engine.Write("web", line, source);
+        await using (Start(Options)) await SeeAsync("container web: start", "error");
+
+        _engine.Write("web", "last");
+        _engine.Run("next");
+        await using (Start(Options)) await SeeAsync("container next: start", "last");
+
+        Assert.Equal(["same", "same", "error", "last"], _sink.Texts.Where(text => !text.Contains(':', StringComparison.Ordinal)));
+        Assert.Single(_sink.Texts, "container web: start");
+    }
+
+    [Fact]
+    public async Task A_line_whose_time_goes_back_is_no_repeat()
+    {
+        var context = new InputContext(0, _sink, TimeProvider.System);
+        var followed = new FollowedContainer(new("id", "web", "nginx", "running", "", 0), hasTerminal: false);
+        var messages = new ContainerMessages(followed, Options, context, new(Options.Name, context));
+
+        foreach (var time in new[] { 900, 100, 200 }) await messages.AddAsync(new(0, time, Encoding.UTF8.GetBytes($"at {time}")));
+
+        Assert.Equal(["at 900", "at 100", "at 200"], _sink.Texts);
     }
 
     private static string Text(ReadOnlyMemory<byte> text) => Encoding.UTF8.GetString(text.Span);

@@ -213,6 +213,7 @@ public sealed class FilesInputTests : IDisposable
     [Fact]
     public async Task After_a_crash_only_messages_that_were_not_durable_come_again()
     {
+        _sink.HasMarks = false;
         Append("one\n");
         await using (Start()) await _sink.WaitAsync(1);
         _sink.OnDurable = () => Task.FromCanceled(new(canceled: true)); // The edge ends before they are.
@@ -225,6 +226,7 @@ public sealed class FilesInputTests : IDisposable
     [Fact]
     public async Task The_position_is_saved_while_the_input_runs()
     {
+        _sink.HasMarks = false;
         Append("one\n");
         await using var killed = Start();
         await _sink.WaitAsync(1);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Files;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
@@ -15,7 +16,7 @@ public sealed class HostileFilesTests : IDisposable
     public async Task A_file_that_has_become_a_pipe_is_not_waited_for()
     {
         Run("echo one > a.log");
-        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
+        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity) { Origin = new("a") };
         Run("rm a.log; mkfifo a.log");
         Assert.False(await Task.Run(() => file.TryOpen(file.Path, guard: null)).WaitAsync(Wait.Hang));
     }
@@ -25,9 +26,10 @@ public sealed class HostileFilesTests : IDisposable
     {
         var lines = Enumerable.Repeat(new string('a', 9_999), 40).ToList();
         await File.WriteAllLinesAsync(At("a.log"), lines);
-        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
+        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity) { Origin = new("a") };
         Assert.True(file.TryOpen(file.Path, guard: null));
-        var reader = new FileReader(new("logs") { Paths = [] }, new(0, _sink, TimeProvider.System));
+        var context = new InputContext(0, _sink, TimeProvider.System);
+        var reader = new FileReader(new("logs") { Paths = [] }, context, new("logs", context));
         Assert.Equal(ReadResult.More, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));
         Assert.Equal(ReadResult.AtEnd, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));
         Assert.Equal(lines, _sink.Texts);

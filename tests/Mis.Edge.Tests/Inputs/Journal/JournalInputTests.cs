@@ -39,6 +39,21 @@ public sealed class JournalInputTests : IDisposable
     }
 
     [ToolFact(Writer)]
+    public async Task A_crash_before_the_position_is_saved_repeats_no_entry()
+    {
+        await WriteAsync("a", FirstBoot, "saved");
+        await using (Start()) await _sink.WaitAsync(1);
+        _sink.KeepPositionsUnsaved();
+        await WriteAsync("a", FirstBoot, "stored");
+        await using (Start()) await _sink.SeeAsync("stored");
+
+        await WriteAsync("a", SecondBoot, "new");
+        await using (Start()) await _sink.SeeAsync("new");
+
+        Assert.Equal(["saved", "stored", "new"], _sink.Texts);
+    }
+
+    [ToolFact(Writer)]
     public async Task After_a_stop_and_a_start_of_the_machine_it_goes_on_with_the_next_entry()
     {
         await WriteAsync("a", FirstBoot, "one", "two");

@@ -13,10 +13,15 @@ public sealed class KafkaInputTests : IDisposable
 
     private readonly KafkaBrokers _brokers = new();
     private readonly MessageSink _sink = new();
+    private readonly TemporaryDirectory _home = new();
 
     private KafkaOptions Options => new("kafka", [_brokers.Address], [Partition.Topic]) { Tls = false };
 
-    public void Dispose() => _brokers.Dispose();
+    public void Dispose()
+    {
+        _brokers.Dispose();
+        _home.Dispose();
+    }
 
     [Fact]
     public async Task Values_become_messages_and_a_stop_commits_them()
@@ -49,7 +54,7 @@ public sealed class KafkaInputTests : IDisposable
         var time = new TimeoutSignal();
         var room = _sink.Block("0");
         await ProduceAsync("0");
-        await using var input = new RunningInput(Options, _sink, "", time);
+        await using var input = new RunningInput(Options, _sink, _home["state"], time);
         await _sink.WaitAsync(1);
         var values = Enumerable.Range(0, 200).Select(i => $"{i}").ToArray();
         await ProduceAsync(values[1..]);
@@ -126,7 +131,16 @@ public sealed class KafkaInputTests : IDisposable
         else Assert.Contains(wrongKey, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
     }
 
-    private RunningInput Start(KafkaOptions options) => new(options, _sink, "");
+    [Fact]
+    public async Task A_stop_notes_the_committed_offset_so_that_a_reset_of_the_group_is_recognized()
+    {
+        await ProduceAsync("one", "two");
+        await using (Start(Options)) await _sink.WaitAsync(2);
+
+        Assert.Contains("\"Committed\":2", File.ReadAllText(_home["state/position"]), StringComparison.Ordinal);
+    }
+
+    private RunningInput Start(KafkaOptions options) => new(options, _sink, _home["state"]);
 
     private string FailureOf(KafkaOptions options)
     {
