@@ -104,7 +104,7 @@ internal sealed partial class EdgeInputs : IDisposable
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _end.Token);
             if (after is not null) await after.WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (_options[number].HasMarks)
+            if (MayHaveStoredMarks(_options[number]))
                 await _marksKnown(number).WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (RunsInTurns(number))
             {
@@ -122,6 +122,10 @@ internal sealed partial class EdgeInputs : IDisposable
                 await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         });
     }
+
+    /// <summary>A reader without a position begins with new origins. It must not wait, because it may begin at the end.</summary>
+    private bool MayHaveStoredMarks(InputOptions input) => input.HasMarks
+        && (input is CollectorOptions or RelpOptions || File.Exists(new StateFile(Path.Combine(_directory, input.Name)).Path));
 
     private bool RunsInTurns(int number) => _options[number].IsOnce || _options[number].OnDemand is not null;
 
