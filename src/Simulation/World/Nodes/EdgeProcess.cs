@@ -66,6 +66,9 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
     /// <summary>Gets or sets the time over which it receives its input, in nanoseconds; null for about as long as faults last.</summary>
     public long? FeedPeriod { get; set; }
 
+    /// <summary>Gets or sets whether it was restored from a backup.</summary>
+    public bool WasRestored { get; set; }
+
     protected SourceParts NewParts() => new(
         Domain,
         Node,
@@ -77,7 +80,10 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
         5,
         Clock.BootId,
         () => ((ulong)Index << 48) + ((ulong)Incarnation << 24) + ++_nonces,
-        new Counters());
+        new Counters())
+    {
+        WasRestored = WasRestored,
+    };
 
     /// <summary>The host stands, with what its spool kept.</summary>
     protected void Started()
@@ -209,6 +215,9 @@ internal sealed class LineEdge : EdgeProcess
         if (input.Kind == EdgeInputKind.Chunk) _chunkLines.Enqueue(lines);
         PostCollected(input);
     }
+
+    /// <summary>Returns whether the host has answered one more question of an input.</summary>
+    public bool TryTakeDurable() => _host!.TryTakeDurable(out _);
 
     /// <summary>The enforcer tells the host a result.</summary>
     public void Tell(EnforcementResult result) =>
