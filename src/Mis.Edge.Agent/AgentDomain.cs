@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Mis.Edge.Agent;
@@ -31,17 +32,30 @@ internal sealed class AgentDomain
     public string Advice { get; init; } = "install the current domain.yaml on the agent";
 
     /// <summary>Verifies and stores the description of the next epoch.</summary>
+    /// <param name="description">Its file.</param>
+    /// <param name="confirmations">What cores have signed about it, which counts only for a recovery.</param>
     /// <exception cref="IOException">It is rejected, or cannot be stored.</exception>
-    public void Advance(ReadOnlySpan<byte> description)
+    public void Advance(ReadOnlySpan<byte> description, IReadOnlyList<EpochConfirmation>? confirmations = null)
     {
         if (!SignedText.TryParse(description, out var decision) || decision.Kind != DecisionKind.Domain)
             throw new IOException("rejected the next domain description: it is malformed");
         var (next, errors) = NextDomain.Read(_current, decision);
         if (next is null) throw new IOException($"rejected the next domain description: {errors[0].Message}");
         // An administrator's signature alone does not show that the cores ever ordered it.
-        if (!new DescriptionVotes(_current).HasEnded(decision))
-            throw new IOException($"rejected the next domain description: 2f + 1 cores have not signed it. After a recovery, {Advice}");
+        if (next.RestartState is null && !new DescriptionVotes(_current).HasEnded(decision))
+            throw new IOException("rejected the next domain description: 2f + 1 cores have not signed it");
+        if (next.RestartState is not null && !IsConfirmed(decision, next, confirmations ?? []))
+            throw new IOException($"f + 1 cores that kept their keys have not confirmed the domain's recovery. If this persists, {Advice}");
         _files.Store(decision);
         _current = next;
+    }
+
+    /// <summary>The cores that a recovery replaces may be the faulty ones, so only the others count (A7).</summary>
+    private bool IsConfirmed(SignedText decision, DomainDescription next, IReadOnlyList<EpochConfirmation> confirmations)
+    {
+        var (verifier, digest) = (new StatementVerifier(_current), decision.Digest);
+        var confirming = confirmations.DistinctBy(one => one.Core)
+            .Where(one => next.Find(one.Core)?.Since < next.Epoch && verifier.VerifyConfirmation(one.Core, digest, one.Signature.Span));
+        return confirming.Count() >= _current.Quorums.OneCorrect;
     }
 }

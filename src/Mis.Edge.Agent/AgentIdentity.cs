@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Serialization;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Storage;
 
 namespace Massif.Mis.Edge.Agent;
 
@@ -43,7 +44,7 @@ internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enroll
     public AgentDomain Domain => field ??= new(
         DomainDescription.Load(PinnedFile).Domain ?? throw Corrupt(PinnedFile), PinnedFile, At(enrollment.Token))
     {
-        Advice = "join with a new token",
+        Advice = $"copy the current domain.yaml to {PinnedFile} and restart the agent",
     };
 
     public string Key => MemberAddress.KeyOf(Certificate.TargetCertificate).ToString();
@@ -64,6 +65,8 @@ internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enroll
         ? FleetJson.Records.TryRead<FleetCertificate>(File.ReadAllBytes(file))
             ?? throw new IOException($"{file} is corrupt; delete it")
         : null;
+
+    public void StoreManifest(FleetCertificate certificate) => AtomicFile.Write(At(ManifestFile), FleetJson.Records.Write(certificate));
 
     [SuppressMessage("Security", "CA5359", Justification = "A replaced edge must first show the descriptions that lead to its key.")]
     public SslClientAuthenticationOptions ToOptions() => new()

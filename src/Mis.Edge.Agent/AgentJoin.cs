@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Inputs.Central;
 using Massif.Storage;
 
 namespace Massif.Mis.Edge.Agent;
@@ -83,6 +84,16 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
         _identity = new(data, _identity.Enrollment);
     }
 
+    /// <summary>Lets the agent start without its edge. Otherwise its inputs wait, because the group may anonymize.</summary>
+    private void StoreConfiguration(AgentResponse response, DomainDescription domain)
+    {
+        var group = new GroupFollower(_identity.Enrollment, _identity.ReadManifest()?.Manifest, _identity.StoreManifest);
+        var text = response.Text ?? "";
+        if (response.Certificate is not { } certificate || group.Take(certificate, text, domain) is not null) return;
+        var json = CentralRevision.Json.Write(new CentralRevision(group.Accepted!.Revision, text));
+        CentralService.FileIn(_identity.At(_identity.Enrollment.Token)).Write(Encoding.UTF8.GetBytes(json));
+    }
+
     private async Task<string?> EnrollAsync(PollSession session, Enrollment request, CancellationToken cancel)
     {
         while (true)
@@ -92,7 +103,7 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
             switch (response)
             {
                 case { Description: { } next } when domain is not null:
-                    domain.Advance(Encoding.UTF8.GetBytes(next));
+                    domain.Advance(Encoding.UTF8.GetBytes(next), response.Confirmations);
                     break;
                 case { Description: { } text }:
                     if (DomainDescription.Parse(text).Domain is not { } pinned || AgentToken.PinOf(pinned) != token.Pin)
@@ -113,6 +124,7 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
                         return $"this machine is enrolled as {agent.Name} in the group {agent.Group}; retire that agent first";
                     // A manifest of another domain or from before a restore could be ahead of every true one.
                     if (_identity.ReadManifest()?.IsValidIn(domain.Current) == false) File.Delete(_identity.At(AgentIdentity.ManifestFile));
+                    StoreConfiguration(response, domain.Current);
                     AtomicFile.Write(_identity.At(AgentIdentity.RecordFile), _identity.Enrollment.ToJson());
                     return null;
                 default: return response.Error ?? "invalid response";

@@ -5,7 +5,6 @@ using Massif.Contracts;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs.Central;
 using Massif.Reb.Wire;
-using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Agent;
@@ -86,8 +85,7 @@ internal sealed partial class CommandConnection(
 
     private async Task PollFleetAsync(PollSession session, AgentIdentity identity, CancellationToken cancel)
     {
-        _group ??= new(identity.Enrollment, identity.ReadManifest()?.Manifest, certificate =>
-            AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), FleetJson.Records.Write(certificate)));
+        _group ??= new(identity.Enrollment, identity.ReadManifest()?.Manifest, identity.StoreManifest);
         var own = Central.Report();
         if (own is not null && _stuck is not null) own = own with { Rejected = null, Error = _stuck };
         var status = identity.IsEdge(session.Stream) ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), own) : null;
@@ -95,9 +93,9 @@ internal sealed partial class CommandConnection(
         for (var waits = 0; ;)
         {
             response = await session.PollAsync(new(domain.Current.Epoch, Status: status, Has: _group.Accepted), cancel);
-            if (response.Description is { } next) Advance(next);
-            else if (response.IsPending && waits++ < WaitsMax) await Task.Delay(Interval / 2, cancel);
-            else break;
+            if (response.Description is not null && TryAdvance(response, mayWait: waits < WaitsMax)) continue;
+            if ((response.Description is null && !response.IsPending) || waits++ >= WaitsMax) break;
+            await Task.Delay(Interval / 2, cancel);
         }
 
         if (response.Error is { } error) throw PollSession.ErrorOf(Encoding.UTF8.GetBytes(error));
@@ -109,11 +107,24 @@ internal sealed partial class CommandConnection(
         Central.Offer(_group.Accepted!.Revision, response.Text ?? "");
     }
 
-    private void Advance(string description)
+    /// <summary>Returns false if the edge may still be collecting the confirmations of a recovery.</summary>
+    private bool TryAdvance(AgentResponse response, bool mayWait)
     {
-        _stuck = "it cannot follow the domain's epochs, as after a recovery, and must join with a new token";
-        domain.Advance(Encoding.UTF8.GetBytes(description));
-        _stuck = null;
+        try
+        {
+            domain.Advance(Encoding.UTF8.GetBytes(response.Description!), response.Confirmations);
+            _stuck = null;
+            return true;
+        }
+        catch (IOException) when (mayWait && response.Confirmations is not null)
+        {
+            return false;
+        }
+        catch (IOException)
+        {
+            _stuck = "it cannot follow the domain's epochs; its log says what to do";
+            throw;
+        }
     }
 
     private CommandCertificate? Take(ReadOnlySpan<byte> response)

@@ -105,3 +105,40 @@
   replicas: 4
   violates: [OnlyAgreed, Progress]
   seed: 3
+
+- name: An agent follows a recovery that f cores confirm (A7)
+  patches:
+    - file: src/Mis.Edge.Agent/AgentDomain.cs
+      find: 'Quorums.OneCorrect'
+      replace: 'Quorums.Faults'
+  test: AgentRecoveryTests.A7_other_confirmations_are_not_enough
+  arguments: [core1]
+
+- name: A replaced core confirms a recovery (A7)
+  patches:
+    - file: src/Mis.Edge.Agent/AgentDomain.cs
+      find: '?.Since < next.Epoch'
+      replace: '?.Since <= next.Epoch'
+  test: AgentRecoveryTests.A7_other_confirmations_are_not_enough
+  arguments: [core1 core4]
+
+- name: A retired key returns with a restore (A8)
+  patches:
+    - file: src/Mis.Edge/Fleet/RosterCarryOver.cs
+      find: 'roster.Retired.Concat(stillRetired)'
+      replace: 'roster.Retired'
+  test: AgentRecoveryTests.A8_an_edge_keeps_the_enrollments_and_retirements_that_a_restore_undoes
+
+- name: A carried agent cannot be retired (A8)
+  patches:
+    - file: src/Mis.Edge/Fleet/RosterCarryOver.cs
+      find: '!endedNames.Contains(one.Name)'
+      replace: '!endedNames.Contains(one.Key)'
+  test: AgentRecoveryTests.A8_a_carried_agent_is_retired_by_its_name
+
+- name: An agent is carried after forgotten retirements (A8)
+  patches:
+    - file: src/Mis.Edge/Fleet/RosterCarryOver.cs
+      find: '>= limits.Retired'
+      replace: '> limits.Retired'
+  test: AgentRecoveryTests.A8_nobody_is_carried_whose_retirement_the_cores_may_have_forgotten

@@ -25,6 +25,9 @@ internal sealed record RecoveryOptions(IReadOnlyCollection<string> Lost, IReadOn
 /// </remarks>
 internal static class Recovery
 {
+    /// <summary>What to do if too few cores stay to confirm a restart to agents.</summary>
+    public const string AgentAdvice = "On each enrolled agent, copy domain.yaml to the file that its log names, and restart it.";
+
     private const int Tries = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -106,7 +109,7 @@ internal static class Recovery
         if (delivery.IsFollowed) return note;
         var alone = string.Join(" and ", delivery.Staying.DefaultIfEmpty("the new cores"));
         return $"{note} The other nodes do not follow {alone} alone: copy domain.yaml from the directory of each under nodes to " +
-            "its machine, and restart it.";
+            $"its machine, and restart it. {AgentAdvice}";
     }
 
     private static void RequireRestartable(DomainSession session, IReadOnlyList<CoreAnswer> answers, RecoveryOptions options)

@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
@@ -52,7 +53,9 @@ internal sealed class FleetOverview
             var heard = fresh.SelectMany(report => report.Inventory.Agents.Select(one => Bound(one, report.AgeSeconds)))
                 .OrderBy(one => one.SilentSeconds ?? long.MaxValue).DistinctBy(one => one.Name).ToDictionary(one => one.Name);
             bool? seen = Gaps.Exists(gap => gap.Edge == edge) ? null : false;
-            foreach (var member in enrolled[edge])
+            var carried = heard.Values.Where(one => one.CarriedIn is not null).ExceptBy(enrolled[edge].Select(NameOf), one => one.Name)
+                .Select(one => new EnrolledAgent(one.Name, edge, one.CarriedIn!, Key: "")).ToList();
+            foreach (var member in enrolled[edge].Concat(carried))
             {
                 var (name, _, group, _) = member;
                 var agent = new FleetMember(name, edge, group, Enrolled: true, RolloutState.Unknown, Seen: seen)
@@ -103,7 +106,12 @@ internal sealed class FleetOverview
 
     private static AgentStatus Bound(AgentStatus one, long age) => new(
         Cut(one.Name, 255), one.SilentSeconds is >= 0 and <= int.MaxValue ? one.SilentSeconds + age : null,
-        one.Version is null ? null : Cut(one.Version, 64), one.Backlog >= 0 ? one.Backlog : null, one.Configuration);
+        one.Version is null ? null : Cut(one.Version, 64), one.Backlog >= 0 ? one.Backlog : null, one.Configuration)
+    {
+        CarriedIn = one.CarriedIn is { } group && DomainNames.IsValid(group) ? group : null,
+    };
+
+    private static string NameOf(EnrolledAgent agent) => agent.Name;
 
     private static FleetMember Join(FleetMember agent, AgentStatus status) => agent with
     {

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace Massif.Backup;
 
-/// <summary>A <see cref="Recovery"/> that also repeats the erasures and holds that its state lacks.</summary>
+/// <summary>A <see cref="Recovery"/> that also repeats the erasures, holds and retirements that its state lacks.</summary>
 /// <remarks>They stay due, also across further recoveries, until the same command finds cores that can decide.</remarks>
 /// <param name="session">The domain.</param>
 internal sealed class DomainRecovery(DomainSession session)
@@ -94,21 +94,25 @@ internal sealed class DomainRecovery(DomainSession session)
     private PendingRecovery? FindLater(ReadOnlyMemory<byte> bytes)
     {
         var (savedErasures, savedHolds) = (new SavedErasures(session.Home), new SavedHolds(session));
-        if (savedErasures.Read(DateTimeOffset.UnixEpoch) is [] && savedHolds.Read(DateTimeOffset.UnixEpoch) is []) return null;
+        var retirements = new SavedRetirements(session).Read();
+        if (savedErasures.Read(DateTimeOffset.UnixEpoch) is [] && savedHolds.Read(DateTimeOffset.UnixEpoch) is [] && retirements is [])
+            return null;
 
         var rest = bytes.Span;
         var order = AgreedOrder.Read(session.Domain.Quorums, ref rest);
         var time = DateTimeOffset.UnixEpoch.AddTicks(order.Time / TimeSpan.NanosecondsPerTick);
         var notes = savedErasures.Read(time);
         var holds = savedHolds.Read(time).FindAll(saved => saved.Hold.Time > time);
-        if (notes.Count + holds.Count == 0) return null;
+        retirements = retirements.FindAll(saved => saved.Agent.Time > time);
+        if (notes.Count + holds.Count + retirements.Count == 0) return null;
 
         var point = new SavedState(session.Domain, bytes).Point;
         var erasures = notes.Where(note => note.Origin != point.Origin || note.Leaf >= point.LedgerSize)
             .Select(note => (note.Time, Events: note.Redactions.Sum(one => one.Indexes.Length)))
             .Select(one => Invariant($"The state lacks the erasure of {one.Time:u} (events: {one.Events})."));
         var missing = holds.Select(saved => $"The state lacks the hold {saved.Hold.Name} of {saved.Tenant}.");
+        var agents = retirements.Select(saved => $"The state may lack the retirement of the agent {saved.Agent.Name} of {saved.Tenant}.");
         var state = new ResumedState(point, time, (ulong)point.Position);
-        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing]);
+        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing, .. agents]);
     }
 }

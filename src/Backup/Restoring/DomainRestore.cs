@@ -105,8 +105,6 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Show(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
-        if (!backup.State.Fleet.Roster.Agents.IsEmpty)
-            session.Show("Enrolled agents cannot verify a restore. Join each with a new token: massif agent invite");
         if (await StrandedNodes.DescribeAsync(session.Cores, session.Domain, session.DescriptionFile, cancel) is { } advice)
             session.Say(advice);
         return isWhole;
@@ -166,6 +164,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             if (replaced.Length > 0) session.Say("First repeat the changes that were made to node.yaml on their old machines.");
             if (!delivery.IsFollowed && next.Members.Any(node => node.Since < next.Epoch && node.Role != NodeRole.Core))
                 session.Say($"Copy {session.DescriptionFile} into the directory of each node that keeps its keys, and restart it.");
+            if (!delivery.IsFollowed && !backup.State.Fleet.Roster.Agents.IsEmpty) session.Say(Recovery.AgentAdvice);
             if (delivery.Staying.Count < next.Quorums.Available)
                 throw Failure.NotDone("The restore is not finished. When the new cores are running, run this command again.");
         }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Backup;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -48,8 +49,10 @@ internal static class AgentListCommands
             session.StopIfDryRun(names.Select(name => $"retire the agent {name}"));
             session.Confirm(warnings.Count == 0 || parse.GetValue(yes));
             await FleetOperations.DecideAsync(session, fleet.State, new(Retire: names), cancel);
-            names.ForEach(name => session.Show(
-                $"Retired {name}.{(fleet.State.Roster.Find(name) is null ? " It is not enrolled, so it can still send." : "")}"));
+            var enrolled = names.Intersect(fleet.Agents.Where(one => one.Enrolled).Select(one => one.Name)).ToList();
+            new SavedRetirements(session).Add(enrolled, fleet.State.Roster);
+            foreach (var name in names)
+                session.Show($"Retired {name}.{(enrolled.Contains(name) ? "" : " It is not enrolled, so it can still send.")}");
         }).WithExamples("massif agent retire web-1 web-2");
     }
 

@@ -22,10 +22,17 @@ internal static class ProposalFollowUp
         var next = proposal.Kind == DecisionKind.Domain ? DomainDescription.Parse(proposal.Text).Domain : null;
         if (next?.RestartState is not null)
             await new DomainRecovery(session).FinishAsync(next.Replicas.Any(core => core.Since == next.Epoch), cancel);
-        if (proposal.Kind is not (DecisionKind.Erasure or DecisionKind.Holds)) return;
+        if (proposal.Kind is not (DecisionKind.Erasure or DecisionKind.Holds or DecisionKind.Fleet)) return;
         using var own = session.In(proposal.Tenant);
         if (proposal.Kind == DecisionKind.Erasure) await AwaitErasureAsync(own, proposal, lastErasure, cancel);
-        else await RecordHoldAsync(own, proposal, cancel);
+        else if (proposal.Kind == DecisionKind.Holds) await RecordHoldAsync(own, proposal, cancel);
+        else await RecordRetirementsAsync(own, proposal, cancel);
+    }
+
+    private static async Task RecordRetirementsAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    {
+        if (FleetEdit.Parse(proposal.Text, new())?.Retire is not { } names) return;
+        new SavedRetirements(session).Add(names, (await FleetOperations.ReadAsync(session, cancel)).Roster);
     }
 
     private static async Task AwaitErasureAsync(DomainSession session, SignedText proposal, long after, CancellationToken cancel)

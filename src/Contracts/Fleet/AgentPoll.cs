@@ -22,12 +22,14 @@ public sealed record AgentPoll(
 /// <param name="IsPending">Whether that can end by itself.</param>
 /// <param name="Description">The pinned or the next domain description.</param>
 /// <param name="Agent">The roster's entry for an agent that has asked to enroll.</param>
-/// <param name="Certificate">The manifest, if it has another configuration than the agent.</param>
+/// <param name="Certificate">The manifest, if the agent has just enrolled or has another configuration.</param>
 /// <param name="Text">That configuration.</param>
 /// <param name="IsRetired">Whether the agent's key was retired.</param>
+/// <param name="Confirmations">What the edge has so far for a description without end signatures.</param>
 public sealed record AgentResponse(
     string? Error = null, bool IsPending = false, string? Description = null, EnrolledAgent? Agent = null,
-    FleetCertificate? Certificate = null, string? Text = null, bool IsRetired = false)
+    FleetCertificate? Certificate = null, string? Text = null, bool IsRetired = false,
+    IReadOnlyList<EpochConfirmation>? Confirmations = null)
 {
     private static ReadOnlySpan<byte> Prefix => "200 fleet\n"u8;
 

@@ -44,7 +44,11 @@ public sealed record FleetInventory(IReadOnlyList<AgentStatus> Agents, Configura
 /// <param name="Backlog">The messages in its queue.</param>
 /// <param name="Configuration">Its central configuration; null if it has not opted in.</param>
 public sealed record AgentStatus(
-    string Name, long? SilentSeconds, string? Version = null, long? Backlog = null, ConfigurationStatus? Configuration = null);
+    string Name, long? SilentSeconds, string? Version = null, long? Backlog = null, ConfigurationStatus? Configuration = null)
+{
+    /// <summary>Gets its group if only its edge knows that it is enrolled, because a recovery has lost that (A8); otherwise null.</summary>
+    public string? CarriedIn { get; init; }
+}
 
 /// <summary>The central configuration of an edge or agent.</summary>
 /// <param name="Revision">The revision that runs; 0 for none.</param>

@@ -16,19 +16,25 @@ public class StatementSigner(DomainDescription domain, NodeIndex self, Key key)
     public const int SignatureLength = 64;
 
     internal const string Use = "massif statement 1";
+    internal const string RegisterUse = "massif register 1";
+    internal const string ConfirmationUse = "massif confirmed description 1";
 
     /// <summary>Returns the signature of a statement of this node, valid only in this domain and epoch.</summary>
     public virtual byte[] Sign(ReadOnlySpan<byte> statement) =>
         SignatureAlgorithm.Ed25519.Sign(key, MessageOf(domain, self, statement));
 
     /// <summary>Returns the signature of a register value's digest (Q1). It remains valid in later epochs.</summary>
-    public byte[] SignRegister(Digest value) => SignatureAlgorithm.Ed25519.Sign(key, RegisterMessageOf(domain, self, value));
+    public byte[] SignRegister(Digest value) => SignatureAlgorithm.Ed25519.Sign(key, LastingMessageOf(RegisterUse, domain, self, value));
 
-    internal static byte[] RegisterMessageOf(DomainDescription domain, NodeIndex node, Digest value)
+    /// <summary>Returns the signature by which a core confirms that a signed description took effect (A7), valid in any epoch.</summary>
+    public byte[] SignConfirmation(Digest description) =>
+        SignatureAlgorithm.Ed25519.Sign(key, LastingMessageOf(ConfirmationUse, domain, self, description));
+
+    internal static byte[] LastingMessageOf(string use, DomainDescription domain, NodeIndex node, Digest value)
     {
         Span<byte> bytes = stackalloc byte[Digest.Length];
         value.Write(bytes);
-        return CryptoContext.Of("massif register 1", domain, [node], bytes, everyEpoch: true);
+        return CryptoContext.Of(use, domain, [node], bytes, everyEpoch: true);
     }
 
     /// <summary>
@@ -53,6 +59,13 @@ public class StatementVerifier(DomainDescription domain)
     public bool VerifyRegister(NodeIndex node, Digest value, ReadOnlySpan<byte> signature) =>
         node.Value < domain.Nodes.Count
         && domain[node] is { Role: NodeRole.Gateway, Tenant: DomainTenant.DefaultName }
-        && SignatureAlgorithm.Ed25519.Verify(
-            domain[node].EndToEndKeys.Signature, StatementSigner.RegisterMessageOf(domain, node, value), signature);
+        && VerifyLasting(StatementSigner.RegisterUse, node, value, signature);
+
+    /// <summary>Returns whether a core of this epoch has confirmed that a signed description took effect.</summary>
+    public bool VerifyConfirmation(string core, Digest description, ReadOnlySpan<byte> signature) =>
+        domain.Find(core) is { Role: NodeRole.Core } node
+        && VerifyLasting(StatementSigner.ConfirmationUse, node.Index, description, signature);
+
+    private bool VerifyLasting(string use, NodeIndex node, Digest value, ReadOnlySpan<byte> signature) => SignatureAlgorithm.Ed25519.Verify(
+        domain[node].EndToEndKeys.Signature, StatementSigner.LastingMessageOf(use, domain, node, value), signature);
 }

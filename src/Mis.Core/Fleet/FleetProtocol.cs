@@ -61,12 +61,22 @@ internal sealed class FleetProtocol(IKernel kernel, Func<NodeIndex, FleetState?>
 
         if (request.After is { } epoch && request.Core == kernel.Self.Index && kernel.Parts.Descriptions?.After(epoch) is { } next)
             Send(edge, new(Description: Encoding.UTF8.GetString(next.Span)), path, now);
+        if (request.Confirm is { } before) Confirm(edge, before, path, now);
         // Signed for a new epoch, the empty state would remove every configuration and agent.
         if (state(edge.Index) is not { } current) return Verdict.Early;
         if (request.Wanted is { } wanted && request.Core == kernel.Self.Index && TextFor(edge, wanted, current) is { } text)
             Send(edge, new(Text: Encoding.UTF8.GetBytes(text)), path, now);
         if (request.Known < current.Version) Send(edge, new(OfferOf(edge, current).Certificate), path, now);
         return Verdict.Accepted;
+    }
+
+    private void Confirm(DomainNode edge, uint epoch, uint path, Instant now)
+    {
+        if (kernel.Parts.Descriptions?.After(epoch) is not { } file) return;
+        Spend(edge, file.Length, now); // It is read and hashed.
+        if (!SignedText.TryParse(file.Span, out var description)) return;
+        var core = kernel.Parts.Domain[kernel.Parts.Domain.NodeOf(kernel.Self)].Id;
+        Send(edge, new(Confirmation: new(epoch, core, kernel.Parts.Signer.SignConfirmation(description.Digest))), path, now);
     }
 
     private string? TextFor(DomainNode edge, string digest, FleetState current)

@@ -48,7 +48,7 @@ internal sealed partial class CentralService(
     /// <summary>Gets whether this edge may replace one that had a configuration, for which it must then wait.</summary>
     public bool IsSuccessor { get; init; }
 
-    private StateFile Stored => new(Enrollment ?? data, "central.json");
+    private StateFile Stored => FileIn(Enrollment ?? data);
 
     // A text that is rejected has no steps to inspect.
     private bool MayAnonymize => !_isKnown || _wanted.Text.Contains(AnonymiseStep.Kind, StringComparison.Ordinal);
@@ -61,6 +61,9 @@ internal sealed partial class CentralService(
 
     /// <summary>Gets the service. Start it last, so that no central input takes a port of the node.</summary>
     public Service Service => new("central", RunAsync);
+
+    /// <summary>Returns the file of the revision with which a node starts.</summary>
+    public static StateFile FileIn(string directory) => new(directory, "central.json");
 
     public IEnumerable<Metric> Metrics() =>
         [Metric.Of("massif_central_revision", _revision), Metric.Of("massif_central_rejected_revision", slot.Status?.Rejected ?? 0)];

@@ -45,9 +45,18 @@ internal sealed class AgentInventory(FleetLink link, string edge)
         foreach (var gone in _contacts.Where(one =>
             !Counts(one.Key, one.Value.IsEnrolled, one.Value.Time) || (!one.Value.IsEnrolled && one.Value.Time < oldest)))
             if (_contacts.TryRemove(gone)) _omitted.Clear();
-        var agents = Contacts.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
-        return new([.. agents.Select(one => one.Status with { SilentSeconds = Math.Max(0, now - one.Time) })], own, _omitted.Count);
+        var contacts = Contacts.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
+        var carried = CarriedGroups();
+        var heard = contacts.Select(one => one.Status with { SilentSeconds = Math.Max(0, now - one.Time) });
+        var unheard = carried.Keys.Where(name => !_contacts.ContainsKey(name)).Select(name => new AgentStatus(name, null));
+        var agents = unheard.Concat(heard).Select(one => one with { CarriedIn = carried.GetValueOrDefault(one.Name) });
+        return new([.. agents], own, _omitted.Count);
     }
+
+    /// <summary>Returns the groups of the agents that the cores do not know, by name. Unless reported, nobody could retire them.</summary>
+    private Dictionary<string, string> CarriedGroups() => link.View is { } view
+        ? view.Roster.Agents.IntersectBy(view.Carried, one => one.Key).ToDictionary(one => one.Name, one => one.Group)
+        : [];
 
     private static string? Cut(string? text, int max) => text?[..Math.Min(text.Length, max)];
 

@@ -61,9 +61,11 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         if (Describe(poll, manifest) is { } description) return description.ToBytes();
         var entry = AgentPoll.EntryOf(manifest, agent.Group);
         if (poll.Status?.Configuration is null || poll.Epoch != manifest.Epoch || poll.Has == entry) return Unchanged;
-        return served.Responses.GetOrAdd(
-            agent.Group, _ => new AgentResponse(Certificate: view.Certificate, Text: view.Texts.GetValueOrDefault(entry.Sha256)).ToBytes());
+        return served.Responses.GetOrAdd(agent.Group, group => ConfigurationOf(view, group).ToBytes());
     }
+
+    private static AgentResponse ConfigurationOf(FleetView view, string group) => new(
+        Certificate: view.Certificate, Text: view.Texts.GetValueOrDefault(AgentPoll.EntryOf(view.Certificate.Manifest, group).Sha256));
 
     private string? TenantRefusalOf(string key) =>
         Current?.Agents[key].FirstOrDefault()?.Tenant is { } tenant ? WhyNotServed(tenant) : null;
@@ -73,10 +75,12 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         var manifest = view.Certificate.Manifest;
         var isBehind = (manifest.Epoch, manifest.Version).CompareTo((poll.Epoch, poll.Since)) < 0;
         if (isBehind && !view.Roster.Invitations.Any(one => one.Key == join.Invitation)) return new(Stale, IsPending: true);
-        if (agent is not null) return Describe(poll, manifest) ?? new(Agent: agent);
+        if (agent is not null && !view.Carried.Contains(key))
+            return Describe(poll, manifest) ?? ConfigurationOf(view, agent.Group) with { Agent = agent };
         if (join.Key != key) return new("the request is for another key");
         // A retired key is named only if the token is good, because the agent then replaces it.
-        if ((view.Roster with { Retired = [] }).Check(join, edge, now, FindOwner()) is { } error) return new(error);
+        var others = view.Roster with { Agents = view.Roster.Agents.RemoveAll(one => one.Key == key), Retired = [] };
+        if (others.Check(join, edge, now, FindOwner()) is { } error) return new(error);
         if (Describe(poll, manifest) is { } description) return description;
         if (Reject(key) is { IsRetired: true } retired) return retired;
         if (!_forwarded.ContainsKey(key) && link.Enroll(join)) _forwarded[key] = true;
@@ -88,9 +92,11 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         if (!poll.WantsPinned && poll.Epoch >= manifest.Epoch) return null;
         if (poll.WantsPinned && poll.Epoch == Installed?.Epoch) return new(Description: DomainText.Of(Installed));
         var epoch = poll.WantsPinned ? poll.Epoch : poll.Epoch + 1;
-        return descriptionOf(epoch) is { } file
-            ? new(Description: Encoding.UTF8.GetString(file.Span))
-            : new($"the edge lacks the domain description of epoch {epoch}; if this persists, join with a new token", IsPending: true);
+        if (descriptionOf(epoch) is not { } file)
+            return new($"the edge lacks the domain description of epoch {epoch}; if this persists, join with a new token", IsPending: true);
+        var text = Encoding.UTF8.GetString(file.Span);
+        var needsConfirmations = !poll.WantsPinned && SignedText.TryParse(text, out var signed) && signed.Ends.Count == 0;
+        return new(Description: text, Confirmations: needsConfirmations ? link.ConfirmationsAfter(poll.Epoch) : null);
     }
 
     private sealed record Served(FleetView View, ILookup<string, EnrolledAgent> Agents, ConcurrentDictionary<string, byte[]> Responses);

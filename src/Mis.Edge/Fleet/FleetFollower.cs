@@ -11,19 +11,26 @@ internal sealed class FleetFollower(
     DomainDescription domain, NodeIndex self, int machine, FleetLink link, Counters counters, Action<FleetRequest> send)
 {
     private const int TickMs = 250, TicksPerPoll = 4, OffersMax = 4;
+    private const int ConfirmationsMax = 256; // For dozens of recoveries.
 
     private readonly List<(string Statement, ManifestSignature Signature)> _offers = [];
     private Dictionary<string, string> _texts = [];
     private FleetCertificate? _fetching;
     private Instant? _next;
     private int _ticks, _core;
-    private uint? _after;
+    private uint? _after, _unconfirmed;
 
     public Instant? NextDeadline => link.IsActive ? _next : null;
 
     private FleetManifest? Newest => (_fetching ?? link.View?.Certificate)?.Manifest;
 
     private string? Missing => _fetching is null ? null : DigestsOf(_fetching.Manifest).FirstOrDefault(one => !_texts.ContainsKey(one));
+
+    /// <summary>Gets the epoch before the current one, if that began with a recovery which some core has yet to confirm.</summary>
+    private uint? UnconfirmedRecovery =>
+        domain.RestartState is not null && link.View?.Confirmations.Count(one => one.After == domain.Epoch - 1) < domain.Replicas.Count
+            ? domain.Epoch - 1
+            : null;
 
     /// <summary>Polls the cores when that is due, and returns the requests of agents to pass on.</summary>
     public IReadOnlyList<Enrollment> EndTurn(Instant now)
@@ -36,7 +43,9 @@ internal sealed class FleetFollower(
             // Requests rotate over the paths. A plain rotation of the cores could pair each correct core with a faulty path forever.
             _core = (int)(((uint)_ticks * 0x9E3779B9u) / ((uint.MaxValue / (long)domain.Replicas.Count) + 1));
             _after = link.TakeWantedEpoch();
-            send(new(Newest?.Epoch == domain.Epoch ? Newest.Version : -1, Missing, _core, link.TakeReport(), machine, _after));
+            _unconfirmed = link.TakeUnconfirmedEpoch() ?? UnconfirmedRecovery;
+            var known = Newest?.Epoch == domain.Epoch ? Newest.Version : -1;
+            send(new(known, Missing, _core, link.TakeReport(), machine, _after, _unconfirmed));
         }
 
         return link.TakeEnrollments();
@@ -60,11 +69,23 @@ internal sealed class FleetFollower(
                 if (from.Index == _core && SignedText.TryParse(file, out var next) && next.Epoch == _after)
                     link.Descriptions[next.Epoch] = Encoding.UTF8.GetBytes(file);
                 break;
+            case { Confirmation: { Signature.Length: StatementSigner.SignatureLength } confirmation }
+                when confirmation.Core == domain[domain.NodeOf(from)].Id:
+                Keep(confirmation);
+                break;
             default: CountInvalid(); break;
         }
     }
 
     private void CountInvalid() => counters.Of("massif_frames_refused_total{reason=\"invalid_fleet_response\"}").Add();
+
+    /// <summary>Only agents verify a confirmation. A core's first one stays, because a later one can have a key that they lack.</summary>
+    private void Keep(EpochConfirmation confirmation)
+    {
+        if (confirmation.After != _unconfirmed || link.View is not { } view) return;
+        if (view.Confirmations.Any(one => (one.After, one.Core) == (confirmation.After, confirmation.Core))) return;
+        link.View = view with { Confirmations = [.. view.Confirmations.Append(confirmation).TakeLast(ConfirmationsMax)] };
+    }
 
     private void OnOffer(FleetCertificate offer, ManifestSignature signature)
     {
@@ -100,8 +121,16 @@ internal sealed class FleetFollower(
         var manifest = _fetching!.Manifest;
         var roster = ApiJson.TryRead<FleetRoster>(Encoding.UTF8.GetBytes(string.Concat(manifest.Roster.Select(one => _texts[one]))));
         if (roster is null) CountInvalid();
-        else link.View = new(_fetching, ConfigurationsOf(manifest).Distinct().ToDictionary(one => one, one => _texts[one]), roster);
+        else Publish(new(_fetching, ConfigurationsOf(manifest).Distinct().ToDictionary(one => one, one => _texts[one]), roster));
         _fetching = null;
+    }
+
+    private void Publish(FleetView agreed)
+    {
+        var limits = new FleetLimits(domain.FindTenant(domain[self].Tenant) ?? DomainTenant.Default);
+        link.View = link.View is { } known
+            ? RosterCarryOver.Apply(known, agreed, domain[self].Id, limits) with { Confirmations = known.Confirmations }
+            : agreed;
     }
 
     private IEnumerable<string> DigestsOf(FleetManifest manifest) => manifest.Roster.Concat(ConfigurationsOf(manifest));

@@ -6,8 +6,15 @@ namespace Massif.Mis.Edge.Fleet;
 /// <summary>A version of the fleet's state that f + 1 cores have signed.</summary>
 /// <param name="Certificate">The manifest and its signatures.</param>
 /// <param name="Texts">The configurations of this edge and of all groups, by their digests.</param>
-/// <param name="Roster">The agents of all edges.</param>
-public sealed record FleetView(FleetCertificate Certificate, IReadOnlyDictionary<string, string> Texts, FleetRoster Roster);
+/// <param name="Roster">The agents of all edges, with the changes of this edge's agents that a recovery has undone (A8).</param>
+public sealed record FleetView(FleetCertificate Certificate, IReadOnlyDictionary<string, string> Texts, FleetRoster Roster)
+{
+    /// <summary>Gets the keys of the agents in <see cref="Roster"/> that the cores do not have.</summary>
+    public IReadOnlyList<string> Carried { get; init; } = [];
+
+    /// <summary>Gets the cores' confirmations of recoveries, oldest first. They are kept, because the cores' keys can change.</summary>
+    public IReadOnlyList<EpochConfirmation> Confirmations { get; init; } = [];
+}
 
 /// <summary>Connects an edge's host, which talks to the cores about the fleet, with its other threads.</summary>
 public sealed class FleetLink
@@ -19,6 +26,7 @@ public sealed class FleetLink
     private string? _report;
     private long _requests;
     private uint _wantedEpoch;
+    private uint _unconfirmedEpoch;
 
     /// <summary>Gets or sets whether the edge asks the cores. One without agents or a central configuration need not.</summary>
     public bool IsActive { get; set; }
@@ -47,6 +55,15 @@ public sealed class FleetLink
         Volatile.Write(ref _wantedEpoch, epoch);
         return null;
     }
+
+    /// <summary>Returns the confirmations of the description after an epoch, and asks the cores for more.</summary>
+    internal List<EpochConfirmation> ConfirmationsAfter(uint epoch)
+    {
+        Volatile.Write(ref _unconfirmedEpoch, epoch);
+        return [.. View?.Confirmations.Where(one => one.After == epoch) ?? []];
+    }
+
+    internal uint? TakeUnconfirmedEpoch() => Interlocked.Exchange(ref _unconfirmedEpoch, 0) is > 0 and var epoch ? epoch : null;
 
     internal uint? TakeWantedEpoch() => Interlocked.Exchange(ref _wantedEpoch, 0) is > 0 and var epoch ? epoch : null;
 

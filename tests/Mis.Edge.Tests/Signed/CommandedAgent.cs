@@ -86,6 +86,17 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
         return decision with { Ends = [.. ends] };
     }
 
+    /// <summary>Returns the description of a recovery that gives core4 new keys.</summary>
+    public SignedText Recovery(string note = "", bool isByAdmin = true)
+    {
+        var present = Domain.Current;
+        using var keys = NodeKeys.Create();
+        var replaced = present.Find("core4")! with { EndToEndKeys = keys.Public, Since = present.Epoch + 1 };
+        var next = DomainEdit.Restart(present, DomainEdit.Add(present.Nodes, replaced), Digest.Of("state"u8), "ann", [$"note {note}."]);
+        var key = isByAdmin ? _admin.Signature : _test.KeysOf("edge1").Signature;
+        return SignedText.Sign(present, DecisionKind.Domain, "ann", key, DateTimeOffset.UnixEpoch, DomainText.Of(next));
+    }
+
     /// <summary>The edge responds to a poll.</summary>
     public void Respond(CommandCertificate? state = null)
     {
