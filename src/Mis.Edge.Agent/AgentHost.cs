@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Net;
+using System.Numerics;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
@@ -14,6 +15,7 @@ using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage;
+using Massif.Storage.Marks;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Agent;
@@ -43,6 +45,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     private readonly Counters.Counter _waiting;
     private readonly Counters.Counter _acknowledged;
     private readonly Counters.Counter _lost;
+    private readonly Counters.Counter _repeats;
     private InputState[] _inputs;
     private AgentEvents? _events; // Null without probes and pipeline.
     private TaskCompletionSource<QueuedMessages>? _reader;
@@ -70,6 +73,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         _waiting = counters.Of("massif_agent_queue_messages");
         _acknowledged = counters.Of("massif_agent_acknowledged_messages_total");
         _lost = counters.Of("massif_agent_lost_messages_total");
+        _repeats = counters.Of("massif_agent_repeated_messages_total");
         Count();
     }
 
@@ -169,6 +173,12 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     /// <summary>The edge has acknowledged all messages before a number.</summary>
     public void Acknowledge(long before) => _acknowledged.Add(_queue.Acknowledge(before));
 
+    /// <inheritdoc cref="MessageQueue.Renew" />
+    public void Renew(IEnumerable<UInt128> origins) => _queue.Renew(origins);
+
+    /// <inheritdoc />
+    public long StoredNumber(int input, UInt128 origin) => _queue.NumberOf(origin);
+
     /// <inheritdoc />
     public bool TryTakeDropped(out long connection) => _connections.TryTakeDropped(out connection);
 
@@ -248,12 +258,18 @@ internal sealed class AgentHost : IInputHost, ICentralHost
 
     private void TakeMessage(in EdgeInput input, in ClockReading now)
     {
+        if (input.Mark.IsSet && input.Mark.Number <= _queue.NumberOf(input.Mark.Origin))
+        {
+            _repeats.Add();
+            return;
+        }
+
         var state = _inputs[input.InputNumber];
         var text = state.Limit(input, out var isCut);
         var (known, subject) = (input.Known, input.Known?.PeerSubject ?? default);
         var facts = FactsOf(input.Peer, subject.IsEmpty ? null : Encoding.UTF8.GetString(subject.Span));
         if (known is not null) facts = known with { PeerSubject = default, Labels = [.. facts.Labels, .. known.Labels] };
-        Add(state, text, facts, InputState.AddressOf(input.Peer), isCut, now);
+        Add(state, text, facts, InputState.AddressOf(input.Peer), isCut, now, input.Mark);
     }
 
     private void OnLost(in EdgeInput input, in ClockReading now)
@@ -309,7 +325,9 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         return true;
     }
 
-    private void Add(InputState input, ReadOnlySpan<byte> text, MessageFacts facts, IpAddress? peer, bool isCut, in ClockReading now)
+    private void Add(
+        InputState input, ReadOnlySpan<byte> text, MessageFacts facts, IpAddress? peer, bool isCut, in ClockReading now,
+        SourceMark mark = default)
     {
         input.Count(isCut);
         facts = Renamed(facts);
@@ -321,15 +339,17 @@ internal sealed class AgentHost : IInputHost, ICentralHost
             ? LogZones.OffsetMinutes(zone, now.WallNanoseconds)
             : input.Options.Messages.DefaultTimezoneMinutes;
         var known = new AgentFacts(facts, offset, isCut) { ReadAt = now.WallNanoseconds, Zones = zones };
+        // A mark also covers the earlier messages, which a crash would lose while the pipeline keeps them.
+        if (_events?.Pipeline.NextRelease is not null) mark = default;
         if (_events?.Take(ref text, ref known, input, isOwn: true, now) != false)
-            Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
+            Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax), mark);
         AddAlerts(now);
     }
 
     private MessageFacts Renamed(MessageFacts facts) =>
         _name is not null && facts.Host.Span.SequenceEqual(Machine) ? facts with { Host = _name } : facts;
 
-    private void Write(ReadOnlySpan<byte> text, AgentFacts known, int most)
+    private void Write(ReadOnlySpan<byte> text, AgentFacts known, int most, SourceMark mark = default)
     {
         known = known with { Facts = Renamed(known.Facts) };
         _message.ResetWrittenCount();
@@ -341,7 +361,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
             _message.Write(text[..Math.Clamp(most - _message.WrittenCount, 0, text.Length)]);
         }
 
-        _queue.Add(_message.WrittenSpan);
+        if (mark.IsSet) _queue.Add(_message.WrittenSpan, mark, BitOperations.Crc32C(Crc32C.Of(text), (ulong)(known.Facts.Time ?? 0)));
+        else _queue.Add(_message.WrittenSpan);
     }
 
     /// <summary>Returns what is known of a sender's messages. Another machine is named, because the edge sees only the agent.</summary>

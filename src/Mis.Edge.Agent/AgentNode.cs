@@ -74,6 +74,8 @@ public sealed partial class AgentNode : INode
         var enrollment = Path.GetDirectoryName(options.Identity?.PinnedFile);
         if (options.Fleet is { } limits)
             _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger) { Enrollment = enrollment };
+        else if (enrollment is not null)
+            File.Delete(CentralService.FileIn(enrollment).Path); // It would be outdated when the agent opts in.
         _applier?.Restore(_clock.Read());
         AddTo(_memory);
     }
@@ -183,6 +185,7 @@ public sealed partial class AgentNode : INode
         InputGate.AddTo(bound);
         bound.Add("incomplete messages", EdgeOptions.PartialFrameBytesDefault);
         bound.Add("messages waiting to be written to disk", 2 * MessageQueue.UnsyncedBytesMax);
+        bound.Add("marks of queued messages", QueueMarks.MemoryBytes);
         if (_host.ProbeBytes > 0) bound.Add("probe state, pipeline windows and their parsers", _host.ProbeBytes);
         if (_commands is not null) bound.Add("command states", 16L * CommandPoll.ResponseBytesMax);
         foreach (var input in _options.Inputs)

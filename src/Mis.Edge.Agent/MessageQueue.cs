@@ -2,18 +2,28 @@ using System.Buffers;
 using System.Buffers.Binary;
 using Massif.Reb.Protocol;
 using Massif.Storage;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Agent;
 
 /// <summary>Consecutive messages of the queue.</summary>
 /// <param name="First">The number of the first one.</param>
 /// <param name="Messages">The messages as they are sent.</param>
-internal sealed record QueuedMessages(long First, IReadOnlyList<ReadOnlyMemory<byte>> Messages);
+internal sealed record QueuedMessages(long First, IReadOnlyList<ReadOnlyMemory<byte>> Messages)
+{
+    /// <summary>Gets the mark of each message.</summary>
+    public required IReadOnlyList<SentMark> Marks { get; init; }
+
+    /// <summary>Gets whether the queue has no later durable message.</summary>
+    public bool AreLast { get; init; }
+}
 
 /// <summary>The durable queue of an agent: messages from their sync until the edge has acknowledged them.</summary>
 /// <remarks>
 /// Messages are numbered from 1, and the files have blocks of consecutive ones. Beside them stands up to which number the edge has
 /// acknowledged them. After a crash the last quarter of a second before it may be missing there, so these messages are sent again.
+/// A block's marks are in the record before it, and count only together with it (X1). Every file begins with a snapshot of them. Both
+/// follow a place, because releases without marks read any record but a block as a place, and ignore what follows it.
 /// </remarks>
 internal sealed class MessageQueue
 {
@@ -27,6 +37,7 @@ internal sealed class MessageQueue
     private const long FreeBytesMin = 4 * 1024 * 1024; // A turn of 64 chunks of 64 KiB.
     private const byte BlockRecord = 1;
     private const byte PlaceRecord = 2;
+    private const byte MarksRecord = 3;
     private const int PlaceBytes = 28;
 
     private readonly IDisk _disk;
@@ -35,7 +46,11 @@ internal sealed class MessageQueue
     private readonly int _stopAtFreePercent;
     private readonly Queue<(long End, RecordAddress Address)> _read = []; // Blocks that were read and not wholly acknowledged.
     private readonly List<(long First, long End)> _gaps = []; // Counted as lost, and not acknowledged yet. At most one per file.
+    private readonly QueueMarks _marks = new();
+    private readonly UInt128 _run = SourceMark.OriginOf("run", Guid.NewGuid().ToString()); // The origin of messages without one.
     private ArrayBufferWriter<byte> _block = new();
+    private (long Acknowledged, RecordAddress OldestNeeded) _saved; // The last place that was saved.
+    private (RecordAddress Block, byte[] Entries)? _restoredMarks; // While the log is opened: those of the next block.
     private RecordAddress _next; // Where reading goes on.
     private RecordAddress _written; // The end of what was appended.
     private long _writtenNext = 1; // The number behind it.
@@ -58,6 +73,7 @@ internal sealed class MessageQueue
         // Every file begins with a place. Only in the newest one it can be missing, after a crash.
         _log.Scan(RecordLog.FirstOf(Math.Max(1, _log.NewestFile - 1)), Restore);
         (Durable, _writtenNext, _expected) = (Next, Next, Acknowledged);
+        (_saved, _restoredMarks) = ((Acknowledged, _next), null);
         BeginFile(); // Behind a file that ends with a crash.
         _synced = RecordLog.FirstOf(_log.NewestFile);
     }
@@ -86,8 +102,17 @@ internal sealed class MessageQueue
         || _disk.Error is not null
         || _disk.FreeBytes < Math.Max(Math.Min(FreeBytesMin, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _stopAtFreePercent);
 
-    /// <summary>Adds a message. It is durable after the next sync.</summary>
-    public void Add(ReadOnlySpan<byte> message)
+    /// <summary>Returns the highest number of an origin's messages that were added, durable or not; 0 for none.</summary>
+    public long NumberOf(UInt128 origin) => _marks.NumberOf(origin);
+
+    /// <summary>Adds a message that no input can read again. It is durable after the next sync.</summary>
+    public void Add(ReadOnlySpan<byte> message) => Add(message, new(_run, 0), Crc32C.Of(message));
+
+    /// <summary>Adds a message with a mark above <see cref="NumberOf"/>. Both are durable after the next sync.</summary>
+    /// <param name="message">The message.</param>
+    /// <param name="source">Its place in its source.</param>
+    /// <param name="content">A CRC of those parts that are the same whenever it is read.</param>
+    public void Add(ReadOnlySpan<byte> message, in SourceMark source, uint content)
     {
         if (_block.WrittenCount == 0)
         {
@@ -98,8 +123,17 @@ internal sealed class MessageQueue
         BinaryPrimitives.WriteInt32LittleEndian(_block.GetSpan(sizeof(int)), message.Length);
         _block.Advance(sizeof(int));
         _block.Write(message);
+        _marks.Add(source, content);
         Next++;
-        if (_block.WrittenCount >= BlockBytes) WriteBlock();
+        if (_block.WrittenCount >= BlockBytes || _marks.OpenCount == QueueMarks.BlockMarksMax) WriteBlock();
+    }
+
+    /// <summary>Lets the edge see origins as new ones, also for the messages that are queued.</summary>
+    public void Renew(IEnumerable<UInt128> origins)
+    {
+        foreach (var origin in origins) _marks.Renew(origin);
+        if (_log.NeedsRoll) BeginFile();
+        else Append(PlaceRecord, _marks.Snapshot());
     }
 
     /// <summary>Ends a turn: writes and syncs what was added, unless the disk is still busy with what came before.</summary>
@@ -118,7 +152,9 @@ internal sealed class MessageQueue
         if (!HasMoved) return;
         HasMoved = false;
         if (_block.WrittenCount > 0) WriteBlock(); // It can report a gap, which nobody finds again behind this place.
-        Append(PlaceRecord, Place());
+        _saved = (Acknowledged, OldestNeeded);
+        if (_log.NeedsRoll) BeginFile();
+        else Append(PlaceRecord, default);
         _log.DropBefore(OldestNeeded.FileIndex);
     }
 
@@ -154,6 +190,7 @@ internal sealed class MessageQueue
     /// <summary>Reads the next durable messages; null if there are none.</summary>
     public QueuedMessages? Read()
     {
+        (RecordAddress At, byte[] Body)? marksOfNext = null;
         while (_next < _synced)
         {
             var at = _next;
@@ -161,14 +198,17 @@ internal sealed class MessageQueue
             // Behind the last record of a file, and behind damage, reading goes on with the next file.
             _next = result == LogReadResult.Read ? RecordLog.After(at, body.Length) : RecordLog.FirstOf(at.FileIndex + 1);
             if (_next.FileIndex > _log.NewestFile) BeginFile(); // Otherwise new messages would be passed over too.
+            var marks = marksOfNext;
+            marksOfNext = result == LogReadResult.Read && kind == MarksRecord ? (at, body) : null;
             if (result != LogReadResult.Read || kind != BlockRecord) continue;
             var messages = Split(body, out var first);
             var skipped = (int)Math.Clamp(_expected - first, 0, messages.Count); // The edge has them.
             if (skipped == messages.Count) continue;
             LoseBefore(first);
             _expected = first + messages.Count;
-            _read.Enqueue((_expected, at));
-            return new(first + skipped, messages[skipped..]);
+            _read.Enqueue((_expected, marks?.At ?? at));
+            var sent = marks is { } own ? _marks.ToSent(own.Body.AsSpan(PlaceBytes)) : [.. new SentMark[messages.Count]];
+            return new(first + skipped, messages[skipped..]) { Marks = sent[skipped..], AreLast = _expected == Durable };
         }
 
         LoseBefore(Durable); // The last messages can be missing too.
@@ -215,9 +255,12 @@ internal sealed class MessageQueue
         if (kind == BlockRecord)
         {
             Next = Split(body.ToArray(), out var first).Count + first;
+            if (_restoredMarks is { } marks && marks.Block == address) _marks.Apply(marks.Entries);
             return;
         }
 
+        if (kind == MarksRecord) _restoredMarks = (RecordLog.After(address, body.Length), body[PlaceBytes..].ToArray());
+        else if (body.Length > PlaceBytes) _marks.Restore(body[PlaceBytes..]);
         Acknowledged = BinaryPrimitives.ReadInt64LittleEndian(body);
         Next = BinaryPrimitives.ReadInt64LittleEndian(body[8..]);
         _next = new(BinaryPrimitives.ReadInt64LittleEndian(body[16..]), BinaryPrimitives.ReadInt32LittleEndian(body[24..]));
@@ -226,10 +269,10 @@ internal sealed class MessageQueue
     private byte[] Place()
     {
         var place = new byte[PlaceBytes];
-        BinaryPrimitives.WriteInt64LittleEndian(place, Acknowledged);
+        BinaryPrimitives.WriteInt64LittleEndian(place, _saved.Acknowledged);
         BinaryPrimitives.WriteInt64LittleEndian(place.AsSpan(8), _writtenNext);
-        BinaryPrimitives.WriteInt64LittleEndian(place.AsSpan(16), OldestNeeded.FileIndex);
-        BinaryPrimitives.WriteInt32LittleEndian(place.AsSpan(24), OldestNeeded.Offset);
+        BinaryPrimitives.WriteInt64LittleEndian(place.AsSpan(16), _saved.OldestNeeded.FileIndex);
+        BinaryPrimitives.WriteInt32LittleEndian(place.AsSpan(24), _saved.OldestNeeded.Offset);
         return place;
     }
 
@@ -238,17 +281,19 @@ internal sealed class MessageQueue
         var block = _block.WrittenMemory;
         _block = new(); // The disk keeps the old one until it is written.
         _unsynced += block.Length;
-        Append(BlockRecord, block);
+        if (_log.NeedsRoll) BeginFile();
+        var entries = _marks.CloseBlock();
+        Append(MarksRecord, entries);
+        _written = RecordLog.After(_log.Append(BlockRecord, block), block.Length);
+        _marks.Apply(entries.Span);
         _writtenNext = Next;
     }
 
-    private void Append(byte kind, ReadOnlyMemory<byte> body)
-    {
-        if (_log.NeedsRoll) BeginFile();
-        _written = RecordLog.After(_log.Append(kind, body), body.Length);
-    }
+    /// <summary>Appends a record that begins with the saved place.</summary>
+    private void Append(byte kind, ReadOnlyMemory<byte> rest) =>
+        _written = RecordLog.After(_log.Append(kind, Place(), rest), PlaceBytes + rest.Length);
 
-    private void BeginFile() => _log.Roll(log => _written = RecordLog.After(log.Append(PlaceRecord, Place()), PlaceBytes));
+    private void BeginFile() => _log.Roll(_ => Append(PlaceRecord, _marks.Snapshot()));
 
     private void Sync()
     {

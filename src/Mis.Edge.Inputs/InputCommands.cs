@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
+using Massif.Get.Framing.Relp;
 
 namespace Massif.Mis.Edge.Inputs;
 
@@ -43,6 +44,9 @@ public sealed class InputCommands
 
     /// <summary>Gets or sets the server of enrolled agents; null on an agent. Set before the inputs are opened.</summary>
     internal IAgentServer? Agents { get; set; }
+
+    /// <summary>Gets or sets what claims a named origin for a connection; null on an agent. Set before the inputs are opened.</summary>
+    internal Func<long, string, CancellationToken, Task<RelpClaim?>>? Claim { get; set; }
 
     /// <summary>Returns the IDs of the commands that request a collection. The host adds one only after the result of the last.</summary>
     public Channel<ulong> RequestsFor(string collection) => _requests.GetOrAdd(collection, _ => Channel.CreateBounded<ulong>(1));

@@ -7,6 +7,7 @@ using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Central;
 using Massif.Mis.Edge.Inputs.Relp;
@@ -45,6 +46,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     private readonly EdgeReports _reports;
     private readonly DurabilityRequests _durability;
     private readonly SenderConnections _connections;
+    private readonly AgentClaims _claims;
     private readonly Counters.Counter _holding;
     private volatile ParserSet _localParsers;
     private IReadOnlyList<ParserOfFile> _centralParsers = [];
@@ -87,7 +89,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         Modules = new(options, parts, _streams, _sources, enforcement, now);
         Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
         _path = new(options, parts, _streams, _sources, Modules.Commands.Host, accessPoints, members);
-        _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages) { Ended = ReportDamage };
+        _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages) { Ended = OnEnded };
+        _claims = new(_connections, _path.Repeats);
         _reports = new(_path, _streams, _sources, _pair);
         _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
@@ -331,6 +334,10 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <inheritdoc />
     public long StoredNumber(int input, UInt128 origin) => _path.Repeats.StoredNumbers(_path.Inputs[input], origin).Max();
 
+    /// <summary>Claims an origin for the session of an enrolled agent. Returns null if its messages must go without marks.</summary>
+    public RelpClaim? Claim(long connection, string origin, in ClockReading now) =>
+        _path.Parts.Domain.Has(Feature.SourceMarks) ? _claims.Claim(connection, origin, now) : null;
+
     /// <inheritdoc />
     public bool TryTakeDropped(out long connection) => _connections.TryTakeDropped(out connection);
 
@@ -418,8 +425,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _connections.Open(new(input.Connection, state, framing, context) { Tenant = tenant });
     }
 
-    private void ReportDamage(SenderConnection connection, in ClockReading now)
+    private void OnEnded(SenderConnection connection, in ClockReading now)
     {
+        _claims.Release(connection);
         if (connection.Framing is ReplayFraming { Damage: { } damage })
             _reports.ReportGap(EdgeInput.OfGap(connection.Input.Number, new($"a replayed file {damage}")), now);
     }

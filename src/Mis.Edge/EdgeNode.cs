@@ -101,6 +101,8 @@ public sealed partial class EdgeNode : INode
         _agents = new(_host.Modules.Fleet.Link, _host.Modules.Fleet.Inventory, config, () => _runtime.Config.Domain);
         _runtime.Memory.Add("inventory of agents", AgentInventory.MemoryBytes);
         _inputs.Commands.Agents = _agents.Server;
+        _inputs.Commands.Claim = (connection, origin, cancel) =>
+            _inputs.AskAsync(connection, time => _host.Claim(connection, origin, time), cancel);
         _inputs.Commands.Collected = _commands.Post;
         if (_host.Modules.Commands.Host.Relay is { } relay)
             _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);

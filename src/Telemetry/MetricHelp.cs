@@ -123,6 +123,7 @@ public static class MetricHelp
             new("massif_agent_queue_messages", Agent, [], "Queued messages that the edge has not acknowledged yet."),
             new("massif_agent_queue_bytes", Agent, [], "Size of the queue on disk."),
             new("massif_agent_acknowledged_messages_total", Agent, [], "Messages acknowledged by the edge."),
+            new("massif_agent_repeated_messages_total", Agent, [], "Messages that were dropped because the queue has had them before."),
             new("massif_agent_lost_messages_total", Agent, [], "Queued messages that could not be read back from disk."),
         ]),
         new("Consensus and ordering",

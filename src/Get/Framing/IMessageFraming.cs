@@ -15,6 +15,9 @@ public readonly ref struct MessageFrame(ReadOnlySpan<byte> bytes, EventFlags fla
 
     /// <summary>Gets whether an agent sent it, in the form of <see cref="Records.AgentMessage"/>.</summary>
     public bool IsOfAgent { get; init; }
+
+    /// <summary>Gets the mark that an agent has sent with it.</summary>
+    public Relp.RelpMark Mark { get; init; }
 }
 
 /// <summary>Cuts the byte stream of one connection into messages.</summary>

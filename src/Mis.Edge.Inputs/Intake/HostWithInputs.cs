@@ -130,6 +130,14 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <summary>Runs an action on the host's thread.</summary>
     public Task CallAsync(Action<ClockReading> action, CancellationToken cancel) => _gate.CallAsync(() => action(clock.Read()), cancel);
 
+    /// <summary>Asks the host on its thread, after the data that a connection has queued.</summary>
+    public async Task<T?> AskAsync<T>(long connection, Func<ClockReading, T?> question, CancellationToken cancel)
+    {
+        T? answer = default;
+        await _gate.CallAsync(connection, () => answer = question(clock.Read()), cancel);
+        return answer;
+    }
+
     public string? Warning() => string.Join("; ", _inputs.SelectMany(inputs => inputs.Warnings())) is [_, ..] all ? all : null;
 
     /// <summary>Returns the counters of the inputs.</summary>

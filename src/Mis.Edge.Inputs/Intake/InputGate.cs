@@ -78,6 +78,10 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 
     public Task CallAsync(Action action, CancellationToken cancel) => new Call(action).SendAsync(_messages, cancel);
 
+    /// <summary>Runs an action on the host's thread, after the data that a connection has queued.</summary>
+    public Task CallAsync(long connection, Action action, CancellationToken cancel) =>
+        new Call(action).SendAsync(_streams[InboxOf(connection)], cancel);
+
     /// <summary>Completes when the host has processed the data that is queued now.</summary>
     public Task DrainAsync(CancellationToken cancel) =>
         Task.WhenAll(_streams.Concat([_datagrams, _messages]).Select(inbox => new Call(null).SendAsync(inbox, cancel)));

@@ -22,6 +22,9 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
     /// <summary>Gets what an agent knows of its messages; null at an edge.</summary>
     public MessageFacts? Facts { get; init; }
 
+    /// <summary>Gets or sets the origins that an enrolled agent has claimed, by their slots, with the highest marks that it was told.</summary>
+    public List<(UInt128 Origin, long Highest)>? Claims { get; set; }
+
     /// <summary>Gets or sets its place in the list of connections with an incomplete frame; null if it has none.</summary>
     public LinkedListNode<SenderConnection>? Partial { get; set; }
 
@@ -57,6 +60,9 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
     /// <summary>Gets the callback after the last message of a connection.</summary>
     public MessageReader? Ended { get; init; }
 
+    /// <summary>Returns an open connection; null if there is none with this number.</summary>
+    public SenderConnection? Find(long number) => _byNumber.GetValueOrDefault(number);
+
     /// <summary>Returns the input of an open connection; null if there is no such connection.</summary>
     public InputState? InputOf(long number) => _byNumber.GetValueOrDefault(number)?.Input;
 
@@ -83,11 +89,14 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
         connection.Framing.Push(bytes);
         Read(connection, now);
         Note(connection, frames);
-        while (Overflowing() is { } oldest)
-        {
-            Close(oldest.Number, now);
-            _dropped.Enqueue(oldest.Number);
-        }
+        while (Overflowing() is { } oldest) Drop(oldest.Number, now);
+    }
+
+    /// <summary>Ends a connection, and lets the node close it. Its later bytes are neither read nor acknowledged.</summary>
+    public void Drop(long number, in ClockReading now)
+    {
+        Close(number, now);
+        _dropped.Enqueue(number);
     }
 
     /// <summary>Ends a connection with what is left of its last message. Does nothing if it is closed.</summary>
@@ -109,7 +118,7 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
         foreach (var number in _byNumber.Keys.ToArray()) Close(number, now);
     }
 
-    /// <summary>Returns a connection that the node must close, because its incomplete frame used too much memory.</summary>
+    /// <summary>Returns a connection that the node must close, such as one whose incomplete frame used too much memory.</summary>
     public bool TryTakeDropped(out long number) => _dropped.TryDequeue(out number);
 
     private void Read(SenderConnection connection, in ClockReading now)

@@ -1,3 +1,4 @@
+using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Settings;
 
@@ -8,6 +9,9 @@ internal class RelpInput(RelpOptions options, InputContext context) : StreamInpu
 {
     private readonly IInputSink _sink = context.Sink;
     private readonly Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? _relay = options.RelaysCommands ? context.Commands.Relay : null;
+    private readonly Func<long, string, CancellationToken, Task<RelpClaim?>>? _claim =
+        options.IsForEnrolled ? context.Commands.Claim : null;
+
     private long _acknowledged;
 
     public override IReadOnlyList<InputCounter> Counters =>
@@ -17,7 +21,11 @@ internal class RelpInput(RelpOptions options, InputContext context) : StreamInpu
     ];
 
     protected override Func<long, Stream, CancellationToken, IReplies> Replies => (connection, stream, closed) =>
-        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed) { Relay = RelayFor(stream) };
+        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed)
+        {
+            Relay = RelayFor(stream),
+            Claim = _claim,
+        };
 
     protected virtual Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? RelayFor(Stream stream) => _relay;
 }

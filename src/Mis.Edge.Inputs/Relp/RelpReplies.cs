@@ -47,6 +47,9 @@ internal sealed class RelpReplies : IReplies
     /// <summary>Gets what returns the response to an agent's poll; null if the listener does not relay commands.</summary>
     public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? Relay { get; init; }
 
+    /// <summary>Gets what returns the response when the session claims an origin; null unless its sender is an enrolled agent.</summary>
+    public Func<long, string, CancellationToken, Task<RelpClaim?>>? Claim { get; init; }
+
     public string Detail => RelpAnswer.Describe(_session.Fault);
 
     /// <summary>Writes a response. It goes in parts, so that no session buffers all of a long one.</summary>
@@ -106,10 +109,16 @@ internal sealed class RelpReplies : IReplies
         }
     }
 
-    private Task RelayAsync(RelpAnswer poll, CancellationToken closed)
+    private async Task RelayAsync(RelpAnswer poll, CancellationToken closed)
     {
         Interlocked.Add(ref _pollBytes, -poll.Request.Length);
-        return WriteAsync(_stream, poll.First, Relay is null ? NoRelay : Relay(poll.Request), closed);
+        await WriteAsync(_stream, poll.First, await RespondAsync(poll.Request, closed), closed);
+    }
+
+    private async ValueTask<ReadOnlyMemory<byte>> RespondAsync(ReadOnlyMemory<byte> poll, CancellationToken closed)
+    {
+        if (Claim is null || RelpClaim.OriginIn(poll.Span) is not { } origin) return Relay is null ? NoRelay : Relay(poll);
+        return (await Claim(_connection, origin, closed))?.ToBytes() ?? RelpClaim.Refused.ToArray();
     }
 
     private async Task SendAsync(RelpAnswer answer, CancellationToken closed)

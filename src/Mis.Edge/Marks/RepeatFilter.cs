@@ -61,6 +61,14 @@ internal sealed class RepeatFilter(EdgeStreams streams)
         return [_admitted.NumberOf(stored), .. streams.All.Select(stream => stream.Source.Marks.NumberOf(stored))];
     }
 
+    /// <summary>Returns the highest of <see cref="StoredNumbers"/>, without allocating.</summary>
+    public long HighestNumber(InputState input, UInt128 origin)
+    {
+        var stored = StoredOrigin(input, origin);
+        var inStreams = Math.Max(streams.Bulk.Source.Marks.NumberOf(stored), streams.Urgent?.Source.Marks.NumberOf(stored) ?? 0);
+        return Math.Max(_admitted.NumberOf(stored), inStreams);
+    }
+
     /// <summary>A step keeps the event of a marked message, so a crash would lose it.</summary>
     public void OnKept(in SourceMark mark, int input) => _kept[SourceMark.GroupOf(mark.Origin)] = new(input);
 

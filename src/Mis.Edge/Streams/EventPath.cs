@@ -8,6 +8,7 @@ using Massif.Get.Records;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Marks;
@@ -125,6 +126,7 @@ internal sealed class EventPath
         if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
         bound.Add("source marks", RepeatFilter.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
+        bound.Add("origins claimed by agents", AgentClaims.MemoryBytes);
         bound.Add("watched agents", AgentWatch.MemoryBytes);
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
         if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
@@ -172,9 +174,10 @@ internal sealed class EventPath
         var receipt = ReceiptOf(connection.Input, Tenants.Of(connection.Tenant), connection.Context, now);
         for (var isSame = false; connection.Framing.TryRead(out var frame);)
         {
+            if (frame.IsOfAgent && !AgentClaims.TryAdmit(connection, frame.Mark, Repeats, out receipt.Mark)) continue;
             var isOfAgent = frame.IsOfAgent && TryTakeOfAgent(frame, receipt);
             if (!isOfAgent) Take(frame.Bytes, frame.Flags, (frame.Flags & EventFlags.Truncated) != 0, receipt, isSame);
-            isSame = !isOfAgent;
+            isSame = !frame.IsOfAgent; // Each message of an agent has its own mark.
         }
     }
 

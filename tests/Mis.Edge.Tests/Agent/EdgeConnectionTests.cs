@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using Massif.Mis.Edge.Agent;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -26,15 +27,43 @@ public sealed class EdgeConnectionTests
         await Assert.ThrowsAsync<IOException>(() => running);
         Assert.Equal(0, both.Agent.Waiting);
 
-        ValueTask Ask(Action<AgentHost> action)
-        {
-            lock (turn)
-            {
-                action(both.Agent);
-                both.Pass(0);
-            }
+        ValueTask Ask(Action<AgentHost> action) => InTurn(both, turn, action);
+    }
 
-            return default;
+    [Theory]
+    [InlineData("500 malformed request", "3 syslog")] // An edge of release 0.3.0.
+    [InlineData("200 unchanged", "3 syslog")]
+    [InlineData("200 claim 5", "0 mark")]
+    public async Task A_message_has_a_mark_only_if_the_edge_grants_the_claim(string response, string expected)
+    {
+        using var both = new AgentAndEdge();
+        using var edge = new TcpListener(IPAddress.Loopback, 0);
+        using var client = new TcpClient();
+        var turn = new Lock();
+        edge.Start();
+        both.Read("hello");
+        await client.ConnectAsync((IPEndPoint)edge.LocalEndpoint);
+        using var peer = await edge.AcceptTcpClientAsync();
+        using var reader = new StreamReader(peer.GetStream());
+        var running = new EdgeSession(client.GetStream(), Ask, _ => default) { Claims = new(TimeProvider.System) }.RunAsync(default);
+        Assert.Matches("^2 commands [0-9]+ claim ", await reader.ReadLineAsync());
+        await reader.BaseStream.WriteAsync(Encoding.ASCII.GetBytes($"2 rsp {response.Length} {response}\n"));
+        Assert.StartsWith(expected, await reader.ReadLineAsync(), StringComparison.Ordinal);
+        await reader.BaseStream.WriteAsync("3 rsp 6 200 OK\n0 serverclose 0\n"u8.ToArray());
+        await Assert.ThrowsAsync<IOException>(() => running);
+        Assert.Equal(0, both.Agent.Waiting);
+
+        ValueTask Ask(Action<AgentHost> action) => InTurn(both, turn, action);
+    }
+
+    private static ValueTask InTurn(AgentAndEdge both, Lock turn, Action<AgentHost> action)
+    {
+        lock (turn)
+        {
+            action(both.Agent);
+            both.Pass(0);
         }
+
+        return default;
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Massif.Mis.Edge.Agent;
+using Massif.Storage;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 
@@ -8,6 +9,8 @@ namespace Massif.Mis.Edge.Tests.Agent;
 public sealed class MessageQueueTests
 {
     private const long Limit = 16 * 1024 * 1024;
+
+    private static readonly UInt128 Origin = 4711;
 
     [Fact]
     public void After_a_power_failure_every_durable_message_comes_in_order_and_nothing_that_was_acknowledged_long_ago()
@@ -118,6 +121,55 @@ public sealed class MessageQueueTests
             queue.EndTurn();
             queue.OnSynced(disk.Answer()!.Value);
         }
+    }
+
+    [Fact]
+    public void After_a_power_failure_the_mark_is_that_of_the_last_message_also_when_its_file_is_gone()
+    {
+        var (random, disk) = (new Random(1), new HostDisk());
+        for (var life = 0; life < 150; life++)
+        {
+            var queue = new MessageQueue(disk, Limit, 5);
+            Assert.Equal(queue.Next - 1, queue.NumberOf(Origin));
+            for (var step = random.Next(8); step > 0; step--)
+            {
+                for (var i = random.Next(4); i > 0; i--) queue.Add(Text(queue.Next, random.Next(400_000)), new(Origin, queue.Next), 0);
+                while (queue.Read() is { } read) queue.Acknowledge(read.First + read.Messages.Count);
+                if (random.Next(2) == 0) queue.SavePlace();
+                queue.EndTurn();
+                if (random.Next(2) == 0 && disk.Answer() is { } ticket) queue.OnSynced(ticket);
+            }
+
+            disk = disk.Crash(random);
+        }
+    }
+
+    [Fact]
+    public void It_continues_a_queue_of_release_0_3_and_that_release_can_read_what_it_adds()
+    {
+        var disk = new HostDisk();
+        var log = RecordLog.Open(disk, "queue");
+        var first = RecordLog.FirstOf(1);
+        log.Append(2, (byte[])[.. Bytes(1L), .. Bytes(1L), .. Bytes(first.FileIndex), .. BitConverter.GetBytes(first.Offset)]);
+        log.Append(1, (byte[])[.. Bytes(1L), .. BitConverter.GetBytes(2), .. "1 "u8]);
+        var queue = new MessageQueue(disk = disk.Reopened(), Limit, 5);
+        queue.Add(Text(2, 0), new(Origin, 7), 0);
+        queue.Renew([Origin]);
+        queue.EndTurn();
+        queue.OnSynced(disk.Answer()!.Value);
+        Assert.Equal(default, Assert.Single(queue.Read()!.Marks));
+        Assert.Equal(Origin, Assert.Single(queue.Read()!.Marks).Origin);
+
+        // That release reads every record but a block as a place: acknowledged, next, and the address of the oldest message.
+        var next = 1L;
+        RecordLog.Open(disk.Reopened(), "queue").Scan((_, kind, body) =>
+        {
+            if (kind == 1) next++;
+            else Assert.Equal([.. Bytes(1L), .. Bytes(next), .. Bytes(first.FileIndex)], body[..24].ToArray());
+        });
+        Assert.Equal(3, next);
+
+        static byte[] Bytes(long value) => BitConverter.GetBytes(value);
     }
 
     private static void Check(QueuedMessages read, long expected)

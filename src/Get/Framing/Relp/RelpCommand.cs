@@ -22,6 +22,9 @@ public static class RelpCommand
     /// <summary>The command with which an agent polls for signed commands.</summary>
     internal static ReadOnlySpan<byte> Poll => "commands"u8;
 
+    /// <summary>The command of the hint that marks the next message.</summary>
+    internal static ReadOnlySpan<byte> Mark => "mark"u8;
+
     /// <summary>Opens a session as an agent.</summary>
     public static void WriteOpen(IBufferWriter<byte> to) =>
         Write(to, OpenTransaction, "open"u8, "relp_version=0\nrelp_software=massif-agent\ncommands=syslog"u8);
@@ -38,6 +41,14 @@ public static class RelpCommand
 
     /// <summary>Sends <c>VERSION BACKLOG</c> as a hint, which edges before release 0.3.0 ignore.</summary>
     public static void WriteStatus(IBufferWriter<byte> to, ReadOnlySpan<byte> status) => Write(to, 0, "status"u8, status);
+
+    /// <summary>Marks the next message with a hint. Only an edge that has granted the claim knows it.</summary>
+    public static void WriteMark(IBufferWriter<byte> to, RelpMark mark)
+    {
+        Span<byte> hint = stackalloc byte[RelpMark.BytesMax];
+        Utf8.TryWrite(hint, CultureInfo.InvariantCulture, $"{mark.Slot} {mark.Number}", out var length);
+        Write(to, 0, Mark, hint[..length]);
+    }
 
     /// <summary>Polls for signed commands. An edge of release 0.1.0 responds that it does not know this command.</summary>
     public static void WritePoll(IBufferWriter<byte> to, int transaction, ReadOnlySpan<byte> request) =>

@@ -11,7 +11,7 @@ namespace Massif.Get.Framing.Relp;
 public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
 {
     private readonly RelpReader _reader = new(frameMax);
-    private readonly Queue<(int Length, bool IsCut)> _messages = new();
+    private readonly Queue<(int Length, bool IsCut, RelpMark Mark)> _messages = new();
     private readonly ReceivedBytes _received = new();
     private int _partial; // Bytes of the message that is not complete yet.
     private bool _isCut;
@@ -63,6 +63,7 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
         frame = new(_received.Span[..message.Length], message.IsCut ? EventFlags.Truncated : EventFlags.None)
         {
             IsOfAgent = _reader.IsAgent,
+            Mark = message.Mark,
         };
         _received.Take(message.Length);
         Frames++;
@@ -91,7 +92,7 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
 
     private void EndMessage()
     {
-        _messages.Enqueue((_partial, _isCut));
+        _messages.Enqueue((_partial, _isCut, _reader.Mark));
         (_partial, _isCut) = (0, false);
     }
 }

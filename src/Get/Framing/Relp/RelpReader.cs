@@ -76,6 +76,8 @@ internal sealed class RelpReader(int limit)
     private const int AgentNameMax = 255; // As for host names in RFC 5424.
 
     private readonly byte[] _command = new byte[CommandMax];
+    private readonly byte[] _markHint = new byte[RelpMark.BytesMax];
+    private RelpMark _nextMark;
     private byte[]? _offers;
     private byte[]? _agentName; // While the first heartbeat is being read.
     private byte[]? _status;
@@ -120,6 +122,11 @@ internal sealed class RelpReader(int limit)
     /// <summary>Gets the data of the poll that was just read; null if it had none, or too much.</summary>
     public byte[]? Poll { get; private set; }
 
+    /// <summary>Gets the mark of the message that was just completed.</summary>
+    public RelpMark Mark { get; private set; }
+
+    private bool IsMark => _transaction == 0 && IsAgent && _length <= RelpMark.BytesMax && Command.SequenceEqual(RelpCommand.Mark);
+
     private bool IsPoll => IsAgent && Command.SequenceEqual(RelpCommand.Poll);
 
     private bool IsHeartbeat => IsAgent && _transaction == 0 && Command.SequenceEqual(RelpCommand.Heartbeat);
@@ -162,6 +169,7 @@ internal sealed class RelpReader(int limit)
         if (_agentName is not null) data.CopyTo(_agentName.AsSpan(_count));
         if (_status is not null) data.CopyTo(_status.AsSpan(_count));
         if (Poll is not null) data.CopyTo(Poll.AsSpan(_count));
+        if (IsMark) data.CopyTo(_markHint.AsSpan(_count));
         _count += data.Length;
         if (_count == _length) _part = Part.Trailer;
     }
@@ -222,11 +230,13 @@ internal sealed class RelpReader(int limit)
         if (trailer != '\n') return Fail(RelpFault.Framing);
         if (Refusal() is not RelpFault.None and var fault) return Fail(fault);
         if (IsHeartbeat) EndHeartbeat();
+        if (IsMark) _nextMark = RelpMark.Parse(_markHint.AsSpan(0, _length));
         if (_status is not null) (AgentStatus, _status) = (EventText.Printable(_status), null);
         var isHint = _transaction == 0;
         if (!isHint) Transaction = _transaction;
         (_part, _count, _transaction) = (Part.Transaction, 0, 0);
         if (isHint) return RelpStep.NeedMore;
+        (Mark, _nextMark) = (_nextMark, default);
         if (IsSyslog) return RelpStep.Message;
         if (Command.SequenceEqual("open"u8)) return Open();
         if (IsPoll) return RelpStep.Poll;

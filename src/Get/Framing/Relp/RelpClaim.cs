@@ -1,0 +1,58 @@
+using System.Globalization;
+using System.Text;
+
+namespace Massif.Get.Framing.Relp;
+
+/// <summary>An edge's response when an enrolled agent claims an origin for its session (docs/internals/protocols/fleet.md).</summary>
+/// <param name="Slot">The number by which the marks of the session name the origin.</param>
+/// <param name="Stored">The distinct numbers at or below which the edge drops messages of the origin, one for each of its streams.</param>
+public sealed record RelpClaim(int Slot, IReadOnlyList<long> Stored)
+{
+    /// <summary>The most claims of a session, which bounds the edge's memory. An agent then opens another session.</summary>
+    public const int PerSessionMax = 4096;
+
+    private const string Granted = "200 claim";
+
+    /// <summary>Gets the response of an edge that grants no claim.</summary>
+    public static ReadOnlySpan<byte> Refused => "500 the edge keeps no marks for this origin"u8;
+
+    private static ReadOnlySpan<byte> Request => "claim "u8;
+
+    /// <summary>Returns the poll that claims the origin with this name.</summary>
+    public static byte[] RequestFor(string origin) => [.. Request, .. Encoding.ASCII.GetBytes(origin)];
+
+    /// <summary>Returns the name of the origin that a poll claims; null if it is another poll.</summary>
+    public static string? OriginIn(ReadOnlySpan<byte> poll) =>
+        poll.StartsWith(Request) ? Encoding.Latin1.GetString(poll[Request.Length..]) : null;
+
+    /// <summary>Reverses <see cref="ToBytes"/>; null for any other response, such as that of an earlier release.</summary>
+    public static RelpClaim? Parse(string response)
+    {
+        ArgumentNullException.ThrowIfNull(response);
+        if (!response.StartsWith($"{Granted} ", StringComparison.Ordinal)) return null;
+        var numbers = response[(Granted.Length + 1)..].Split(' ')
+            .Select(word => long.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1).ToList();
+        return numbers.Contains(-1) || numbers[0] >= PerSessionMax ? null : new((int)numbers[0], [.. numbers.Skip(1).Distinct()]);
+    }
+
+    /// <summary>Returns the data of the RELP response.</summary>
+    public byte[] ToBytes() => Encoding.ASCII.GetBytes(
+        string.Join(' ', Stored.Prepend(Slot).Select(number => number.ToString(CultureInfo.InvariantCulture)).Prepend(Granted)));
+}
+
+/// <summary>The mark that an agent has sent before a message. The default value stands for none.</summary>
+/// <param name="Slot">The <see cref="RelpClaim.Slot"/> of its origin.</param>
+/// <param name="Number">Its number in that origin, at least 1.</param>
+public readonly record struct RelpMark(int Slot, long Number)
+{
+    /// <summary>The most bytes of <c>SLOT NUMBER</c>.</summary>
+    internal const int BytesMax = 32;
+
+    /// <summary>Parses <c>SLOT NUMBER</c>; anything else is no mark.</summary>
+    internal static RelpMark Parse(ReadOnlySpan<byte> hint) =>
+        hint.IndexOf((byte)' ') is > 0 and var space
+        && int.TryParse(hint[..space], NumberStyles.None, CultureInfo.InvariantCulture, out var slot)
+        && long.TryParse(hint[(space + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? new(slot, number)
+            : default;
+}
