@@ -7,6 +7,7 @@ namespace Massif.Integration.Tests.Agents;
 public sealed class AgentRecoveryTests : IAsyncLifetime
 {
     private const string OptIn = "fleet: {paths: [/var/log]}";
+    private const string Central = "pipeline: [{drop: noise, if: process.name == CRON}]\n";
 
     private RestoreRig Rig { get; } = new(options => options, FleetDomain.AddListeners);
 
@@ -27,7 +28,7 @@ public sealed class AgentRecoveryTests : IAsyncLifetime
 
         await WriteAsync("web-1");
         using var agent = It.StartAgent("web-1");
-        await Wait.UntilAsync(() => QueueHas("web-1"), () => $"the agent reads nothing without its edge. {agent.LastWords()}");
+        await Wait.UntilAsync(() => QueueHas("web-1"));
 
         await Rig.StartFromBackupsAsync(It.Cores.ToList());
         var restored = await It.RunAsync("domain", "restore", Rig.Backup, "--yes", "--lost", "edge1");
@@ -35,7 +36,8 @@ public sealed class AgentRecoveryTests : IAsyncLifetime
         It.ReadDescription();
         await It.StartHereAsync("edge1");
         await It.DeliveredAsync("marker web-1", 1, It.Cores);
-        await AssertRetiredAsync("gone");
+        using var gone = It.StartAgent("gone");
+        await LogsAsync(gone, "this agent was retired");
     }
 
     [Fact]
@@ -49,13 +51,33 @@ public sealed class AgentRecoveryTests : IAsyncLifetime
         It.ReadDescription();
 
         await It.InventoryAsync(agents => agents is [{ Name: "later", CarriedIn: "default" }]);
-        await It.ConfigureAgentsAsync("pipeline: [{drop: noise, if: process.name == CRON}]\n");
+        await It.ConfigureAgentsAsync(Central);
         await It.InventoryAsync(agents => agents is [{ Configuration.Revision: 1 }]);
         await WriteAsync("later");
-        await It.DeliveredAsync("marker later", 1, It.Cores);
+        await Wait.UntilAsync(async () => await Rig.SearchAsync("\"marker later\"") is [_], agent.LastWords);
         Assert.Equal("Retired later.", (await It.RunAsync("agent", "retire", "later", "--yes")).Trim());
-        await Wait.UntilAsync(() => agent.LastWords().Contains("is not enrolled", StringComparison.Ordinal), agent.LastWords);
+        await LogsAsync(agent, "is not enrolled");
     }
+
+    [Fact]
+    public async Task After_a_recovery_an_agent_takes_configurations_again()
+    {
+        await It.JoinAgentAsync("web-1", OptIn);
+        await Rig.SendAsync("earlier", 10);
+        using var agent = It.StartAgent("web-1");
+        string[] wiped = ["core3", "core4"];
+        await Rig.StopAsync(wiped);
+        foreach (var core in wiped) Directory.Delete(It.DataOf(core), recursive: true);
+        await It.StartHereAsync(wiped);
+        await It.RunAsync("domain", "recover", "--yes");
+        It.ReadDescription();
+        await It.ReadyAsync(It.Cores);
+        await It.ConfigureAgentsAsync(Central);
+        await It.InventoryAsync(agents => agents is [{ Configuration.Revision: 1 }]);
+    }
+
+    private static Task LogsAsync(TestProcess agent, string text) =>
+        Wait.UntilAsync(() => Task.FromResult(agent.LastWords().Contains(text, StringComparison.Ordinal)), agent.LastWords);
 
     private async Task BackUpAsync()
     {
@@ -71,10 +93,4 @@ public sealed class AgentRecoveryTests : IAsyncLifetime
         using var reader = new StreamReader(new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
         return reader.ReadToEnd().Contains($"marker {agent}", StringComparison.Ordinal);
     });
-
-    private async Task AssertRetiredAsync(string name)
-    {
-        using var agent = It.StartAgent(name);
-        await Wait.UntilAsync(() => agent.LastWords().Contains("this agent was retired", StringComparison.Ordinal), agent.LastWords);
-    }
 }
