@@ -67,9 +67,19 @@ internal sealed class AwsRole(Func<string, string?> environment)
         ? found
         : throw new AmazonClientException("it does not exist");
 
-    private static InstanceProfileAWSCredentials OfInstance() => Amazon.Util.EC2InstanceMetadata.IsIMDSEnabled
+    private static InstanceRole OfInstance() => Amazon.Util.EC2InstanceMetadata.IsIMDSEnabled
         ? new()
         : throw new AmazonClientException("AWS_EC2_METADATA_DISABLED is set");
 
     private string? Variable(string name) => environment(name) is { Length: > 0 } value ? value : null;
+
+    // Its base class would keep the expired credentials of a role that was replaced.
+    private sealed class InstanceRole : InstanceProfileAWSCredentials
+    {
+        protected override CredentialsRefreshState GenerateNewCredentials()
+        {
+            Role = GetAvailableRoles().FirstOrDefault() ?? Role;
+            return base.GenerateNewCredentials();
+        }
+    }
 }

@@ -5,5 +5,6 @@ internal static class CollectorForms
 {
     public static IReadOnlyList<CollectorForm> All { get; } =
     [
+        S3Form.Value,
     ];
 }

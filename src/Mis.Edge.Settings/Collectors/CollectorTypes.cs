@@ -13,6 +13,7 @@ public static class CollectorTypes
 
     private static readonly CollectorType[] All =
     [
+        new("s3", S3CollectorOptions.Read),
     ];
 
     /// <summary>Reads an entry of <c>edge.collectors</c>: the keys of its type, and those that all types have.</summary>

@@ -1,0 +1,175 @@
+using Massif.Mis.Edge.Settings;
+
+namespace Massif.Mis.Edge.Collectors.S3;
+
+/// <summary>Finds new objects by listing a bucket.</summary>
+/// <remarks>
+/// Neither keys nor times arrive in order, so it remembers each recent object. A frequent search lists the newest day. A slow sweep
+/// lists the earlier days for late objects, and only a complete sweep moves the horizon behind which objects are forgotten. Both go by
+/// the store's times, so that a wrong clock at the edge skips nothing.
+/// </remarks>
+internal sealed class BucketLister(S3CollectorOptions options, AwsConnection connection, ObjectReader reader, TimeProvider time)
+    : IObjectFinder
+{
+    private const int PagesPerRound = 30;
+    private const int ObjectsPerCommit = 100;
+
+    // Requests cost money. A search that needs more than these is slowed down, and a sweep always is.
+    private const int FreePagesPerSearch = 100;
+    private static readonly TimeSpan SearchPagePause = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan SweepPagePause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(1);
+
+    // The last objects of a day are written shortly after midnight.
+    private static readonly TimeSpan UsualDelay = TimeSpan.FromHours(2);
+
+    // An object can appear long after its time, which is the start of a multipart upload, or that of the original of a replica.
+    private static readonly TimeSpan AppearanceDelayMax = TimeSpan.FromDays(3);
+
+    private readonly FailedObjects _failed = new();
+    private ListingPosition _position = null!;
+    private DateTimeOffset _newest;
+    private Pass? _search;
+    private Pass? _sweep;
+    private long? _sweepBegan;
+    private long? _sweepPaidUntil;
+    private int _unsaved;
+
+    public async Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        if (_position is null) await StartAsync(sink, cancel);
+        try
+        {
+            await _failed.RetryAsync(one => ReadAsync(one, sink, cancel));
+            var isComplete = await SearchAsync(sink, cancel);
+            await SweepAsync(sink, cancel);
+            if (isComplete) _failed.ThrowIfAny();
+            await SaveChangesAsync(sink, cancel);
+            return isComplete;
+        }
+        catch (CollectorException failure) when (failure.Reason != CollectorFailure.Disk)
+        {
+            await SaveChangesAsync(sink, cancel);
+            throw;
+        }
+    }
+
+    private static DateTimeOffset Min(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
+
+    private async Task StartAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        var source = $"{options.Bucket}/{options.Prefix}";
+        var saved = sink.ReadPosition();
+        var position = saved is null ? null : ListingPosition.Decode(source, saved);
+        if (position is null)
+        {
+            position = new(source, time.GetUtcNow() - options.History);
+            await sink.CommitAsync(position.Encode(), cancel); // The start stays, however long the bucket cannot be read.
+            if (saved is not null)
+                sink.ReportGap($"the saved position is damaged or of another bucket or prefix; reading from {position.Horizon:u}");
+        }
+
+        (_position, _newest) = (position, position.SearchFrom);
+    }
+
+    /// <summary>Returns whether the search has reached the end of the bucket.</summary>
+    private async Task<bool> SearchAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        _search ??= new(new(options, connection, _position.SearchFrom - UsualDelay), _newest);
+        for (var page = 0; page < PagesPerRound && !_search.HasEnded; page++)
+        {
+            if (_search.IdlePages > FreePagesPerSearch) await Task.Delay(SearchPagePause, time, cancel);
+            await ReadPageAsync(_search, sink, cancel);
+        }
+
+        if (!_search.HasEnded) return false;
+        _position.SearchFrom = _search.CompleteUntil;
+        _search = null;
+        return true;
+    }
+
+    private async Task SweepAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        if (_sweep is null)
+        {
+            if (_sweepBegan is { } began && time.GetElapsedTime(began) < SweepInterval) return;
+            _sweepBegan = time.GetTimestamp();
+            _sweep = new(new(options, connection, _position.Horizon - options.Lateness), _newest);
+        }
+
+        var pages = _sweepPaidUntil is { } paid ? (int)Math.Min(time.GetElapsedTime(paid) / SweepPagePause, PagesPerRound) : PagesPerRound;
+        if (pages > 0) _sweepPaidUntil = time.GetTimestamp();
+        for (; pages > 0 && !_sweep.HasEnded; pages--) await ReadPageAsync(_sweep, sink, cancel);
+        if (!_sweep.HasEnded) return;
+        _position.Advance(Min(_sweep.CompleteUntil - AppearanceDelayMax, _sweep.OldestUnread));
+        _sweep = null;
+        _unsaved++;
+    }
+
+    /// <summary>Reads the new objects of the next page. After a failure, the next call continues with the same object.</summary>
+    private async Task ReadPageAsync(Pass pass, ICollectorSink sink, CancellationToken cancel)
+    {
+        if (pass.Listed.Count == 0)
+        {
+            var page = await pass.Scan.NextPageAsync(cancel);
+            if (page.TrueForAll(IsKnown)) pass.IdlePages++;
+            page.ForEach(pass.Listed.Enqueue);
+        }
+
+        while (pass.Listed.TryPeek(out var one))
+        {
+            if (!IsKnown(one) && await ReadAsync(one, sink, cancel) is { } failure) _failed.Add(one, failure);
+            if (_position.Has(one)) _position.Add(one);
+            else pass.OldestUnread = Min(pass.OldestUnread, one.Written);
+            if (one.Written > _newest) _newest = Min(one.Written, time.GetUtcNow());
+            pass.Listed.Dequeue();
+        }
+    }
+
+    private bool IsKnown(ListedObject one) => _position.Has(one) || _failed.Has(one);
+
+    /// <summary>Returns why an object must be tried again later; null if it is read.</summary>
+    private async Task<CollectorException?> ReadAsync(ListedObject one, ICollectorSink sink, CancellationToken cancel)
+    {
+        if (_position.IsFull)
+        {
+            var text = $"the bucket has more than {ListingPosition.ObjectsMax} recent objects; set queue_url, or a longer prefix";
+            return new(CollectorFailure.Response, text);
+        }
+
+        try
+        {
+            await reader.ReadAsync(one.Name, sink, cancel);
+        }
+        catch (CollectorException failure) when (ObjectReader.MayConcernOneObject(failure) && !sink.IsTrial)
+        {
+            return failure;
+        }
+
+        _position.Add(one);
+        if (++_unsaved >= ObjectsPerCommit) await SaveChangesAsync(sink, cancel);
+        return null;
+    }
+
+    private async Task SaveChangesAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        if (_unsaved > 0) await sink.CommitAsync(_position.Encode(), cancel);
+        _unsaved = 0;
+    }
+
+    /// <summary>A scan and its progress.</summary>
+    /// <param name="Scan">Lists the objects.</param>
+    /// <param name="CompleteUntil">A time that the store had reached before the scan began.</param>
+    private sealed record Pass(BucketScan Scan, DateTimeOffset CompleteUntil)
+    {
+        /// <summary>Gets the rest of the current page.</summary>
+        public Queue<ListedObject> Listed { get; } = new();
+
+        public DateTimeOffset OldestUnread { get; set; } = DateTimeOffset.MaxValue;
+
+        /// <summary>Gets or sets how many pages had nothing new.</summary>
+        public int IdlePages { get; set; }
+
+        public bool HasEnded => Scan.HasEnded && Listed.Count == 0;
+    }
+}

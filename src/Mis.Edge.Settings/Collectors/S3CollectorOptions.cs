@@ -1,0 +1,96 @@
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Mis.Edge.Settings;
+
+/// <summary>The settings of a collector that reads the logs in a bucket.</summary>
+/// <param name="Name">Unique name at this edge.</param>
+/// <param name="Bucket">The name of the bucket.</param>
+public sealed record S3CollectorOptions(string Name, string Bucket) : CollectorOptions(Name)
+{
+    private const long Mebibyte = 1024 * 1024;
+    private const int DaysMax = 3650;
+    private const int PrefixBytesMax = 1024; // That of a key.
+
+    /// <summary>Gets the start of the keys to read.</summary>
+    public string Prefix { get; init; } = "";
+
+    /// <summary>Gets the region of the bucket and the queue.</summary>
+    public string Region { get; init; } = S3Syntax.DefaultRegion;
+
+    /// <summary>Gets the URL of the store; null for Amazon S3.</summary>
+    public Uri? Endpoint { get; init; }
+
+    /// <summary>Gets whether the bucket is part of the path instead of the host name.</summary>
+    public bool PathStyle { get; init; }
+
+    /// <summary>Gets the file with the CAs of the servers; null for those of the system.</summary>
+    public string? CaFile { get; init; }
+
+    /// <summary>Gets the files with the keys; null for those in the environment or the edge's role.</summary>
+    public (string AccessKey, string SecretKey, string? SessionToken)? CredentialFiles { get; init; }
+
+    /// <summary>Gets the queue that announces new objects; null if the bucket is listed.</summary>
+    public Uri? QueueUrl { get; init; }
+
+    /// <summary>Gets the age of the oldest objects that a new collector reads, if it lists the bucket.</summary>
+    public TimeSpan History { get; init; } = TimeSpan.FromDays(1);
+
+    /// <summary>Gets how long the folder of a day is searched for new objects. CloudTrail retries a delivery for 30 days.</summary>
+    public TimeSpan Lateness { get; init; } = TimeSpan.FromDays(35);
+
+    /// <summary>Gets how much text is read of one object, which bounds how long it delays the others.</summary>
+    public long ObjectBytesMax { get; init; } = 4096 * Mebibyte;
+
+    /// <summary>Gets the memory for a reply, the table of objects that were read, a batch of records and a decoder.</summary>
+    public override long MemoryBytes => 256 * Mebibyte;
+
+    /// <summary>Reads the keys of this type.</summary>
+    public static S3CollectorOptions Read(string name, YamlMap entry)
+    {
+        ArgumentNullException.ThrowIfNull(entry);
+        var bucket = entry.Value("bucket", S3Syntax.BucketOf, "the name of a bucket: 3 to 63 characters of a-z, 0-9, '.' and '-'");
+        var usual = new S3CollectorOptions(name, bucket ?? "");
+        var endpoint = ReadUrl(entry, "endpoint", required: false);
+        if (endpoint is { PathAndQuery: not "/" }) entry.Error("endpoint", "has a path", S3Syntax.EndpointFormat);
+        var region = entry.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: !entry.Has("endpoint"));
+        var prefix = entry.Value("prefix", PrefixOf, "the start of keys, such as AWSLogs/, without a leading / or a *", required: false);
+        var options = usual with
+        {
+            Prefix = prefix ?? "",
+            Region = region ?? usual.Region,
+            Endpoint = endpoint,
+            PathStyle = entry.Flag("path_style", endpoint is not null),
+            CaFile = ReadPath(entry, "ca_file", required: false),
+            CredentialFiles = ReadCredentialFiles(entry),
+            QueueUrl = ReadUrl(entry, "queue_url", required: false),
+            ObjectBytesMax = Mebibyte * entry.Integer("max_object_mib", 1, Mebibyte, usual.ObjectBytesMax / Mebibyte),
+        };
+        if (!entry.Has("queue_url"))
+        {
+            return options with
+            {
+                History = TimeSpan.FromHours(entry.Integer("history_hours", 0, 24 * DaysMax, (long)usual.History.TotalHours)),
+                Lateness = TimeSpan.FromDays(entry.Integer("late_days", 1, DaysMax, usual.Lateness.Days)),
+            };
+        }
+
+        foreach (var key in (string[])["history_hours", "late_days"]) entry.Refuse(key, "cannot be used with queue_url");
+        return options with { Every = TimeSpan.FromSeconds(10) };
+    }
+
+    // S3 would accept these mistakes, and list nothing.
+    private static string? PrefixOf(string text) =>
+        text.Length > PrefixBytesMax || text.StartsWith('/') || text.Contains('*') || text.Contains("://", StringComparison.Ordinal)
+            ? null
+            : text;
+
+    private static (string, string, string?)? ReadCredentialFiles(YamlMap entry)
+    {
+        var token = ReadPath(entry, "session_token_file", required: false);
+        var hasKeys = token is not null || entry.Has("access_key_file") || entry.Has("secret_key_file");
+        var accessKey = ReadPath(entry, "access_key_file", hasKeys);
+        var secretKey = ReadPath(entry, "secret_key_file", hasKeys);
+        return accessKey is null || secretKey is null ? null : (accessKey, secretKey, token);
+    }
+}
