@@ -37,6 +37,43 @@ rules:
           - fields: {event.dataset: massif, event.action: source_back, host.name: web-1, labels.listener: syslog}
         alarms: []
 
+  - id: collector-failing
+    version: 1
+    title: Collector cannot fetch its log
+    description: >-
+      Requests to the service keep failing, so rules do not see its events. A secret may have expired, or an attacker may have revoked it.
+      The event's message gives the cause. The collector catches up once that is fixed, as far as the service keeps its records.
+    severity: high
+    attack: [T1685]
+    where: event.dataset == massif and event.action == collector_failed
+    key: [host.name, labels.collector]
+    examples:
+      - lines:
+          - fields: {event.dataset: massif, event.action: collector_failed, host.name: edge1, labels.collector: idp}
+        alarms: [edge1 idp]
+      - lines:
+          - fields: {event.dataset: massif, event.action: collector_recovered, host.name: edge1, labels.collector: idp}
+          - fields: {event.dataset: generic, event.action: collector_failed, host.name: edge1, labels.collector: idp}
+        alarms: []
+
+  - id: collector-behind
+    version: 1
+    title: Collector has fallen behind
+    description: >-
+      The collector has not reached the service's newest record for too long, so rules see its events late. The service may be limiting
+      the rate of requests, or the edge's spool may be full.
+    severity: medium
+    attack: [T1685]
+    where: event.dataset == massif and event.action == collector_behind
+    key: [host.name, labels.collector]
+    examples:
+      - lines:
+          - fields: {event.dataset: massif, event.action: collector_behind, host.name: edge1, labels.collector: idp}
+        alarms: [edge1 idp]
+      - lines:
+          - fields: {event.dataset: massif, event.action: collector_recovered, host.name: edge1, labels.collector: idp}
+        alarms: []
+
   - id: events-lost
     version: 2
     title: Event loss at an edge

@@ -68,5 +68,6 @@ internal static class Habits
     }
 
     private static bool IsPerTenant(string path) =>
-        !NotPerTenant.Contains(path) && PerTenant.Any(start => $"{path} ".StartsWith($"massif {start} ", StringComparison.Ordinal));
+        !NotPerTenant.Any(start => path.StartsWith(start, StringComparison.Ordinal))
+        && PerTenant.Any(start => $"{path} ".StartsWith($"massif {start} ", StringComparison.Ordinal));
 }

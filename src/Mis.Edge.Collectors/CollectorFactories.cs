@@ -1,3 +1,4 @@
+using Massif.Mis.Edge.Collectors.Http;
 using Massif.Mis.Edge.Collectors.S3;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Settings;
@@ -18,7 +19,8 @@ public static class CollectorFactories
     /// <summary>Creates a collector. It reads its secrets and connects only in its rounds.</summary>
     internal static ICollector Create(CollectorOptions options, TimeProvider time) => options switch
     {
+        PollerOptions poller => new HttpPoller(poller, time),
         S3CollectorOptions s3 => new S3Collector(s3, time),
-        _ => throw new InvariantViolationException($"No collector for {options.GetType().Name} at {time.GetUtcNow()}."),
+        _ => throw new InvariantViolationException($"No collector for {options.GetType().Name}."),
     };
 }

@@ -17,14 +17,11 @@ internal sealed partial class CollectorHealth(CollectorOptions options, InputCon
 
     private readonly Lock _gate = new();
     private readonly long[] _errors = new long[Enum.GetValues<CollectorFailure>().Length];
+    private readonly HashSet<CollectorFailure> _reported = []; // Since it last caught up.
     private long _caughtUpAt = context.Time.GetTimestamp();
     private CollectorException? _lastError;
-    private int _failedRounds;
-    private bool _isFailing;
+    private int _failedRounds; // Since the last that succeeded, without throttled ones.
     private bool _isBehind;
-
-    /// <summary>Gets how many rounds have failed since the last that succeeded. Throttled rounds do not count.</summary>
-    public int FailedRounds => Volatile.Read(ref _failedRounds);
 
     public string? Warning
     {
@@ -62,8 +59,9 @@ internal sealed partial class CollectorHealth(CollectorOptions options, InputCon
             (_failedRounds, _lastError) = (0, null);
             if (!isCaughtUp) return;
             _caughtUpAt = context.Time.GetTimestamp();
-            if (_isFailing || _isBehind) Report(EventActions.CollectorRecovered, "the collector has caught up");
-            (_isFailing, _isBehind) = (false, false);
+            if (_reported.Count > 0 || _isBehind) Report(EventActions.CollectorRecovered, "the collector has caught up");
+            _reported.Clear();
+            _isBehind = false;
         }
     }
 
@@ -81,8 +79,7 @@ internal sealed partial class CollectorHealth(CollectorOptions options, InputCon
 
             _lastError = failure;
             if (isNews) LogFailure(context.Logger, options.Name, failure.Message);
-            if (++_failedRounds < FailuresBeforeEvent || _isFailing) return;
-            _isFailing = true;
+            if (++_failedRounds < FailuresBeforeEvent || !_reported.Add(failure.Reason)) return;
             Report(EventActions.CollectorFailed, $"the collector fails: {failure.Message}");
         }
     }
@@ -96,13 +93,13 @@ internal sealed partial class CollectorHealth(CollectorOptions options, InputCon
         {
             if (_isBehind || SinceCaughtUp < options.BehindAfter) return;
             _isBehind = true;
-            if (!_isFailing) Report(EventActions.CollectorBehind, BehindText());
+            if (_reported.Count == 0) Report(EventActions.CollectorBehind, BehindText());
         }
     }
 
     private string BehindText()
     {
-        var text = $"the collector has not reached the newest record for {(long)SinceCaughtUp.TotalSeconds} s";
+        var text = $"the collector has not reached the newest record for more than {(long)options.BehindAfter.TotalSeconds} s";
         return _lastError is null ? text : $"{text}: {_lastError.Message}";
     }
 

@@ -13,6 +13,7 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
 
     private readonly CollectorHealth _health = new(options, context);
     private readonly CollectorSink _sink = new(options, context);
+    private int _retries;
 
     public string? Warning => _health.Warning;
 
@@ -51,6 +52,7 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
         {
             var isCaughtUp = await collector.CollectAsync(_sink, cancel);
             _health.Succeed(isCaughtUp);
+            _retries = 0;
             return isCaughtUp ? options.Every : TimeSpan.Zero;
         }
         catch (CollectorException failure) when (!cancel.IsCancellationRequested)
@@ -67,8 +69,7 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
     private TimeSpan PauseAfter(CollectorException failure)
     {
         if (failure.RetryAfter is { } wanted) return TimeSpan.FromSeconds(Math.Clamp(wanted.TotalSeconds, 1, RetryAfterMax.TotalSeconds));
-        if (failure.Reason == CollectorFailure.Throttled) return RetryPauseMax;
-        var doubled = options.Every.TotalSeconds * Math.Pow(2, Math.Min(_health.FailedRounds - 1, 10));
+        var doubled = options.Every.TotalSeconds * Math.Pow(2, _retries++);
         return TimeSpan.FromSeconds(Math.Min(doubled, RetryPauseMax.TotalSeconds));
     }
 }

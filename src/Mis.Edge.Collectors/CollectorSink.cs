@@ -18,6 +18,9 @@ internal sealed partial class CollectorSink(CollectorOptions options, InputConte
 
     public bool IsTrial => false;
 
+    // The first save creates the directory, and one that is interrupted leaves a temporary file in it.
+    public bool HasLostPosition => Directory.Exists(context.StateDirectory) && Directory.GetFiles(context.StateDirectory).Length == 0;
+
     /// <summary>Gets how many records are durable. Thread-safe.</summary>
     public long Stored => Interlocked.Read(ref _stored);
 

@@ -18,6 +18,9 @@ internal interface ICollectorSink
     /// <summary>Gets whether only the first record is wanted and nothing is stored, so the collector must consume nothing.</summary>
     bool IsTrial { get; }
 
+    /// <summary>Gets whether a position was saved once, and has been deleted since.</summary>
+    bool HasLostPosition => false;
+
     /// <summary>Returns the saved position; null if there is none.</summary>
     /// <exception cref="CollectorException">It cannot be read.</exception>
     byte[]? ReadPosition();

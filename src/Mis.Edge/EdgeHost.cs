@@ -161,6 +161,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Gets or sets the source of the current GeoIP error, which the edge reports along with its members.</summary>
     public Func<string?> GeoIpError { get; set; } = () => null;
 
+    /// <summary>Gets or sets the source of the collectors' current errors, which the edge reports in the same way.</summary>
+    public Func<string?> CollectorError { get; set; } = () => null;
+
     /// <summary>Gets the memory for incomplete frames of all connections, in bytes.</summary>
     public long PartialFrameBytes => _connections.Bytes;
 
@@ -269,7 +272,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         foreach (var source in Copies) source.EndTurn(now);
         _pair?.EndTurn(now);
         while (_pair?.TakeNews() is { } news) _reports.Report(EventActions.PairChanged, news, now);
-        _reports.ReportStatus(MemberReports, GeoIpError, now);
+        _reports.ReportStatus(MemberReports, GeoIpError, CollectorError, now);
         _holding.Value = Source.IsHoldingBack ? 1 : 0;
         _sources.Listen(Accepts, now.Now);
         // Room on the disk comes without an input, and while senders wait there may be no other.

@@ -123,6 +123,7 @@ public sealed partial class EdgeNode : INode
         _geoIp = new(options.GeoIpFiles, logger);
         _geoIp.Refresh();
         _host.GeoIpError = () => _geoIp.Error;
+        _host.CollectorError = () => _inputs.Warning(input => input is CollectorOptions);
         if (options.GeoIpFiles is [_, ..] databases) _runtime.Memory.Add("GeoIP databases", 2, databases.Sum(file => file.Bytes));
     }
 

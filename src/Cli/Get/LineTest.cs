@@ -28,6 +28,14 @@ internal static class LineTest
         }
     }
 
+    /// <summary>Returns the kind of source of an event, and what was found in its message.</summary>
+    public static string Summary(EventDraft draft)
+    {
+        var builder = new BatchBuilder();
+        builder.TryAdd(draft);
+        return BatchReader.TryOpen(builder.Build(), out var batch, out var reason) ? Summary(batch[0]) : reason;
+    }
+
     // Without a parser for the message, the version in the event is that of this one.
     private static EventWord HeaderParserOf(EventDraft draft) =>
         EventWord.Of(EventText.Decode(EventWords.Of(draft.Parser == EventParser.Input ? EventParser.Raw : draft.Parser)));

@@ -34,6 +34,9 @@ internal enum CollectorFieldKind
     /// <summary>A list of texts.</summary>
     List,
 
+    /// <summary>The path of a file that stays where it is.</summary>
+    Path,
+
     /// <summary>A number or a truth value, which is written without quotes.</summary>
     Plain,
 

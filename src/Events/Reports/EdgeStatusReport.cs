@@ -14,10 +14,16 @@ public sealed record EdgeStatusReport(long Machine, string PairError, long Membe
     /// <summary>How a core's warning about <see cref="GeoIpError"/> begins.</summary>
     public const string GeoIpWarning = "GeoIP error at ";
 
+    /// <summary>How a core's warning about <see cref="CollectorError"/> begins.</summary>
+    public const string CollectorWarning = "collector error at ";
+
     private const int TextMax = 200;
 
     /// <summary>Gets what is wrong with a GeoIP database; empty if nothing is.</summary>
     public string GeoIpError { get; init; } = "";
+
+    /// <summary>Gets which collectors fail or are behind, and why; empty if none is.</summary>
+    public string CollectorError { get; init; } = "";
 
     /// <summary>Gets the position of the member that this event describes.</summary>
     public long Index { get; init; }
@@ -53,6 +59,7 @@ public sealed record EdgeStatusReport(long Machine, string PairError, long Membe
                 "machine" => report with { Machine = number },
                 "pair_trouble" => report with { PairError = text },
                 "geoip_error" => report with { GeoIpError = text },
+                "collector_error" => report with { CollectorError = text },
                 "members" => report with { Members = number },
                 "member_index" => report with { Index = number },
                 "member" => report with { Id = text },
@@ -75,6 +82,7 @@ public sealed record EdgeStatusReport(long Machine, string PairError, long Membe
         draft.AddAttribute("machine"u8, Machine);
         Add(draft, "pair_trouble"u8, PairError);
         Add(draft, "geoip_error"u8, GeoIpError);
+        Add(draft, "collector_error"u8, CollectorError);
         draft.AddAttribute("members"u8, Members);
         if (Members == 0) return;
         draft.AddAttribute("member_index"u8, Index);

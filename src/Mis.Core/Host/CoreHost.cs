@@ -319,6 +319,7 @@ public sealed class CoreHost
             // The last report of a machine without a link is out of date.
             .. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) == 0).SelectMany(_edges.PairWarningsOf),
             .. linked.SelectMany(_edges.GeoIpWarningsOf),
+            .. linked.SelectMany(_edges.CollectorWarningsOf),
         ];
     }
 

@@ -47,6 +47,12 @@ internal sealed class EdgeStatuses(DomainDescription domain)
         let machine = report.Machine == 0 ? "" : FormattableString.Invariant($", machine {report.Machine}")
         select $"{EdgeStatusReport.GeoIpWarning}{edge.Id}{machine}: {report.GeoIpError}";
 
+    /// <summary>Returns the errors of an edge's collectors.</summary>
+    public IEnumerable<string> CollectorWarningsOf(DomainNode edge) =>
+        from report in Of(edge)
+        where report is { Index: 0, CollectorError.Length: > 0 }
+        select $"{EdgeStatusReport.CollectorWarning}{edge.Id}: {report.CollectorError}";
+
     private static string? OrNull(string text) => text.Length == 0 ? null : text;
 
     private IEnumerable<EdgeStatusReport> Of(DomainNode edge) =>

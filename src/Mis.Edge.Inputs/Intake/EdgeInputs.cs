@@ -62,8 +62,11 @@ internal sealed partial class EdgeInputs : IDisposable
         .. _inputs.Select((one, i) => ServiceOf(one.Name, one.Input, i, after)),
     ];
 
-    public IEnumerable<string> Warnings() =>
-        from one in _inputs let text = one.Input.Warning where text is not null select $"{one.Name}: {text}";
+    public IEnumerable<string> Warnings(Func<InputOptions, bool>? matches = null) =>
+        from one in _inputs.Where((_, i) => matches?.Invoke(_options[i]) != false)
+        let text = one.Input.Warning
+        where text is not null
+        select $"{one.Name}: {text}";
 
     /// <summary>Returns the counters.</summary>
     public static IEnumerable<Metric> Metrics(IReadOnlyList<EdgeInputs> all) => all.Any(one => one._options.Any(input => input.IsOnce))

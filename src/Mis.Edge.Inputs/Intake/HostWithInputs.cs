@@ -138,7 +138,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         return answer;
     }
 
-    public string? Warning() => string.Join("; ", _inputs.SelectMany(inputs => inputs.Warnings())) is [_, ..] all ? all : null;
+    /// <summary>Returns the warnings of all inputs, or of those that match; null if there is none.</summary>
+    public string? Warning(Func<InputOptions, bool>? matches = null) =>
+        string.Join("; ", _inputs.SelectMany(inputs => inputs.Warnings(matches))) is [_, ..] all ? all : null;
 
     /// <summary>Returns the counters of the inputs.</summary>
     public IEnumerable<Metric> Metrics() => EdgeInputs.Metrics(_inputs);

@@ -13,6 +13,12 @@ public static class CollectorTypes
 
     private static readonly CollectorType[] All =
     [
+        new("okta", OktaDefinition.Read),
+        new("m365", MicrosoftDefinitions.ReadActivity),
+        new("entra", MicrosoftDefinitions.ReadEntra),
+        new("google", GoogleDefinition.Read),
+        new("github", GitHubDefinition.Read),
+        new("custom", CustomDefinition.Read),
         new("s3", S3CollectorOptions.Read),
     ];
 

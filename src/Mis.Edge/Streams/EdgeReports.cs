@@ -24,16 +24,18 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
 
     public void Send(in ClockReading now) => path.AddInternal(now);
 
-    public void ReportStatus(Func<IReadOnlyList<MemberReport>>? members, Func<string?> geoIpError, in ClockReading now)
+    public void ReportStatus(
+        Func<IReadOnlyList<MemberReport>>? members, Func<string?> geoIpError, Func<string?> collectorError, in ClockReading now)
     {
         if ((pair is null && members is null) || now.Now < Status.NextCheck) return;
-        foreach (var report in Status.Check(Machine, pair?.Warning, members?.Invoke() ?? [], now.Now, geoIpError()))
+        foreach (var report in Status.Check(Machine, pair?.Warning, members?.Invoke() ?? [], now.Now, geoIpError(), collectorError()))
         {
             var message = report switch
             {
                 { Members: > 0 } => $"member {report.Id}: {(report.Error.Length > 0 ? report.Error : report.Mode)}",
                 { PairError.Length: > 0 } => report.PairError,
                 { GeoIpError.Length: > 0 } => $"the GeoIP database {report.GeoIpError}",
+                { CollectorError.Length: > 0 } => report.CollectorError,
                 _ => "no members and no errors",
             };
             var draft = path.BeginInternal(EventActions.StatusReported, message, now);

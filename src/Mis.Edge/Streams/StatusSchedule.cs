@@ -4,7 +4,7 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge;
 
-/// <summary>Decides when an edge reports its members, its partner and GeoIP errors. An edge with nothing to report sends nothing.</summary>
+/// <summary>Decides when an edge reports its members, its partner and its errors. An edge with nothing to report sends nothing.</summary>
 /// <remarks>Cores keep these reports only in memory, so they are repeated every minute and after a link comes up.</remarks>
 internal sealed class StatusSchedule
 {
@@ -21,12 +21,18 @@ internal sealed class StatusSchedule
 
     /// <summary>Returns the events to send now.</summary>
     public IReadOnlyList<EdgeStatusReport> Check(
-        int machine, string? pairError, IReadOnlyList<MemberReport> members, Instant now, string? geoIpError = null)
+        int machine,
+        string? pairError,
+        IReadOnlyList<MemberReport> members,
+        Instant now,
+        string? geoIpError = null,
+        string? collectorError = null)
     {
         NextCheck = now.PlusMilliseconds(CheckMs);
         var head = new EdgeStatusReport(machine, pairError ?? "", Math.Min(members.Count, EdgeStatusReport.MembersMax))
         {
             GeoIpError = geoIpError ?? "",
+            CollectorError = collectorError ?? "",
         };
         List<EdgeStatusReport> current =
         [
@@ -41,7 +47,7 @@ internal sealed class StatusSchedule
                 Batches = member.Batches,
             }),
         ];
-        if (current.Count == 0 && (pairError ?? geoIpError) is not null) current.Add(head);
+        if (current.Count == 0 && (pairError ?? geoIpError ?? collectorError) is not null) current.Add(head);
         var isSame = current.Select(StateOf).SequenceEqual(_sent.Select(StateOf));
         if (isSame && (current.Count == 0 || now < _repeat)) return [];
         (_sent, _repeat) = (current, now.PlusMilliseconds(RepeatMs));

@@ -31,6 +31,7 @@ internal static class CheckList
         new RenewalCheck(),
         new BlockingCheck(),
         new GeoIpCheck(),
+        new CollectorCheck(),
         new FleetCheck(),
         new EvidenceCheck(),
         new SigningCheck(),
@@ -43,6 +44,6 @@ internal static class CheckList
     public static IReadOnlyList<IDomainCheck> OfTenant { get; } =
     [
         .. All.Where(check => check is ReplicaCheck or RuleCheck or ClockCheck or CertificateCheck or BlockingCheck or GeoIpCheck
-            or EventCheck or OrderCheck or OutputCheck or EvidenceCheck),
+            or CollectorCheck or EventCheck or OrderCheck or OutputCheck or EvidenceCheck),
     ];
 }
