@@ -14,6 +14,7 @@ namespace Massif.Mis.Edge.Inputs.Forward;
 internal sealed class ForwardSession(ForwardOptions options, InputContext context, WaitingMemory memory, SessionLink link) : ISenderSession
 {
     private const int PingBytesMax = 4096;
+    private const int GoReadBytes = 2048, GoWritersMax = 4; // Docker writes the output, the errors, and what remains at an exit.
     private const byte List = 0x90, Map = 0x80, False = 0xc2, True = 0xc3; // MessagePack; a short length is added to the first two.
 
     private readonly ForwardDecoder _decoder = new(options.Messages.BytesMax);
@@ -120,11 +121,29 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
         }
 
         if (request.Chunk.IsEmpty) return;
-        _replies.AddRange([Map + 1, .. Text("ack"u8), .. Text(request.Chunk.Span)]);
+        Acknowledge(request);
         _unacknowledged += count;
 
         async Task DecompressAsync(BodyMemory.Share share) =>
             request = request with { Entries = await RequestBody.UnpackAsync(request.Entries, request.Compression, share) };
+    }
+
+    /// <summary>
+    /// Docker can wait for two acknowledgments at once, and reads each with a new buffer. If one buffer took both, the other wait would
+    /// never end, and the container's remaining lines would be lost. So each is padded to fill a buffer.
+    /// </summary>
+    private void Acknowledge(ForwardRequest request)
+    {
+        byte[] ack = [.. Text("ack"u8), .. Text(request.Chunk.Span)];
+        if (!request.IsOfGoLogger || _replies.Count >= GoWritersMax * GoReadBytes)
+        {
+            _replies.AddRange([Map + 1, .. ack]);
+            return;
+        }
+
+        const int TextHeaderBytes = 3;
+        byte[] start = [Map + 2, .. ack, .. Text("pad"u8)];
+        _replies.AddRange([.. start, .. Text(new byte[GoReadBytes - start.Length - TextHeaderBytes])]);
     }
 
     private ValueTask PassAsync(SentRecord record) => _sender.PassAsync(DockerRecords.Complete(record, _sender.Peer.Address), context);

@@ -14,6 +14,9 @@ public sealed record ForwardRequest(ReadOnlyMemory<byte> Tag, ReadOnlyMemory<byt
 {
     /// <summary>Gets whether the only entry is a time and a record without an array around them.</summary>
     internal bool IsSingle { get; init; }
+
+    /// <summary>Gets whether it has the form of Fluent's library for Go, which Docker uses: one event, and an ID of 16 bytes.</summary>
+    public bool IsOfGoLogger => IsSingle && Chunk.Length == 24 && Chunk.Span.EndsWith("=="u8);
 }
 
 /// <summary>Decodes one connection of Fluentd's Forward protocol, version 1. Violations throw <see cref="FormatException"/>.</summary>

@@ -107,6 +107,16 @@ public sealed class ForwardTests
     }
 
     [Theory]
+    [InlineData("AAAAAAAAAAAAAAAAAAAAAA==", 2048)]
+    [InlineData("0123456789abcdef", 22)] // Fluent Bit has no room for a long one.
+    public async Task Two_acknowledgments_never_fit_into_one_read_of_Docker(string id, int bytes)
+    {
+        await using var edge = new ShipperEdge();
+        var request = List(Tag, EventTime(), Map("log", "a"), Map("chunk", id));
+        Assert.Equal(2 * bytes, (await edge.ForwardAsync([.. request, .. request])).Length);
+    }
+
+    [Theory]
     [InlineData("massif/web-1/example.org/shop/nginx:1.27", "web-1", "nginx", "container=web image=example.org/shop/nginx:1.27 id=4f1c")]
     [InlineData("4f1c", null, "", "container=web id=4f1c")]
     public async Task A_line_of_Docker_has_a_host_and_names_its_container(string tag, string? host, string program, string labels)
