@@ -107,7 +107,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         };
         if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.OfAgents.Contains(step.Kind)) is { } changing)
             map.Error("pipeline", $"the step {changing.Kind} is only supported on an edge", string.Join(", ", PipelineSteps.OfAgents));
-        var isOnDemand = options.Inputs.Any(input => input.IsOccasional) || options.Pipeline.Any(step => step.OnDemand is not null);
+        var isOnDemand = options.Inputs.Any(input => input is CollectionOptions or { OnDemand: not null })
+            || options.Pipeline.Any(step => step.OnDemand is not null);
         if (isOnDemand && !map.Has("commands")) map.Error(map, "has on_demand or collections, which require the section commands");
         options = options with { Fleet = CentralLimits.Read(map, options.Inputs, options.Pipeline) };
         map.End();

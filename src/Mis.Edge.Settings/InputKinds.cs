@@ -13,6 +13,7 @@ public static class InputKinds
         new("agents", Protocol: null, RelpOptions.ReadAgents) { CanBeOnDemand = false },
         new("files", Protocol: null, FilesOptions.Read),
         new("journal", Protocol: null, JournalOptions.Read),
+        new("integrity", Protocol: null, IntegrityOptions.Read) { CanBeOnDemand = false },
         new("containers", Protocol: null, ContainersOptions.Read),
         new("kubernetes", Protocol: null, KubernetesOptions.Read),
         new("stdin", Protocol: null, StandardInputOptions.Read) { Most = 1, CanBeOnDemand = false },

@@ -14,6 +14,7 @@ public sealed partial class DocumentTests : IDisposable
     [InlineData("collect/inputs/relp.md", 1)]
     [InlineData("collect/inputs/files.md", 1)]
     [InlineData("collect/inputs/journal.md", 1)]
+    [InlineData("collect/inputs/integrity.md", 1)]
     [InlineData("collect/inputs/containers.md", 1)]
     [InlineData("collect/inputs/stdin.md", 1)]
     [InlineData("collect/inputs/http.md", 1)]

@@ -64,8 +64,8 @@ public sealed class EdgeOptionsTests
     [InlineData("name: replay", "name: syslog-tcp", "edge.syslog: duplicate input name \"syslog-tcp\"")]
     [InlineData(
         "  syslog:", "  syslogs:",
-        "edge: has no input (allowed: syslog, relp, agents, files, journal, containers, kubernetes, stdin, http, gelf, beats, forward, "
-        + "fluent, kafka, collectors, collections, gateways)")]
+        "edge: has no input (allowed: syslog, relp, agents, files, journal, integrity, containers, kubernetes, stdin, http, gelf, beats, "
+        + "forward, fluent, kafka, collectors, collections, gateways)")]
     [InlineData("  syslog:", "  http:\n    - {name: h, address: \"0.0.0.0:1\", token_file: no}\n  syslog:", "edge.http[0].token_file: ")]
     [InlineData("mode: live", "mood: live", "edge.syslog[0].mood: unknown key (allowed: ")]
     [InlineData("spool_limit_mib", "spool_limit_mb", "edge.spool_limit_mb: unknown key (allowed: ")]

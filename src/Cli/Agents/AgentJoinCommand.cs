@@ -13,6 +13,7 @@ internal static class AgentJoinCommand
 {
     private const string Unit = "massif-agent", UnitFile = "/etc/massif/agent.yaml", UnitData = "/var/lib/massif-agent";
     private const int WaitSeconds = 5, Waits = 15;
+    private const string WatchInput = "integrity: [{name: integrity}]";
 
     public static Command Create()
     {
@@ -24,6 +25,10 @@ internal static class AgentJoinCommand
             new Argument<string>("TOKEN") { Description = "The token, or - to read it from standard input." },
             new Option<bool>("--install") { Description = "Enable and start the systemd unit." },
             new Option<bool>("--if-absent") { Description = "Do nothing if this machine has joined with any token." },
+            new Option<bool>("--watch-files")
+            {
+                Description = "Report changes of accounts, SSH keys, cron jobs and units. With --install, the unit may read every file.",
+            },
             Text("--name", "NAME", $"The agent's name. Default: name in agent.yaml, {AgentOptions.NameVariable}, or the host name."),
             Text("--config", "FILE", $"Path to agent.yaml. Default: {UnitFile}."),
             Text("--data", "DIR", $"The data directory. Default: {UnitData}, or data beside the file of --config."),
@@ -54,6 +59,9 @@ internal static class AgentJoinCommand
             ?? throw Failure.Invalid($"The agent's name must be {OnDemand.AgentForm}.");
         var paths = AllowedPaths.Check(parse.GetValue<string[]>("--allow-path") ?? []);
         var ports = parse.GetValue<ushort[]>("--allow-port") ?? [];
+        var watches = parse.GetValue<bool>("--watch-files");
+        if (watches && existing is not null && existing.Map("inputs", required: false)?.Has("integrity") != true)
+            existing.Error(existing, $"is kept, so --watch-files needs this line in its inputs: {WatchInput}");
         errors.ThrowIfAny();
         if (installs && (file, data) != (UnitFile, UnitData)) throw Failure.Invalid($"--install needs {UnitFile} with data: {UnitData}.");
         if (installs) await UnitInstaller.RequireAsync(Unit);
@@ -74,6 +82,7 @@ internal static class AgentJoinCommand
                 data: {{YamlText.Quoted(data)}}
                 inputs:
                   journal: [{name: journal}]
+                  {{(watches ? "" : "# ")}}{{WatchInput}}
                 # With this section, central configurations may filter messages, read these paths, and listen on these ports.
                 {{(optsIn ? "" : "# ")}}fleet: {paths: [{{pathList}}], ports: [{{string.Join(',', ports)}}]}
 
@@ -85,9 +94,21 @@ internal static class AgentJoinCommand
         if (existing is not null && optsIn) terminal.Say($"{file} was kept: its own fleet section applies.");
         if (existing is null) terminal.Say($"It accepts {(optsIn ? "" : "no ")}central configurations; see the fleet section of {file}.");
         if (ports.Any(port => port < 1024)) terminal.Say($"Ports below 1024 need CAP_NET_BIND_SERVICE, which the unit {Unit} lacks.");
-        if (installs && earlier is null) await UnitInstaller.StopAsync(Unit);
+        var isExtended = installs && watches && await AllowReadingAsync();
+        if (installs && (earlier is null || isExtended)) await UnitInstaller.StopAsync(Unit);
         if (installs) await UnitInstaller.StartAsync(Unit, [data], responds: null, cancel);
         terminal.Show(installs ? $"{Unit} is running." : $"Start or restart the agent: massif agent -c {file}");
+    }
+
+    /// <summary>Lets the unit read the watched files and the audit log. Returns false if it already may.</summary>
+    private static async Task<bool> AllowReadingAsync()
+    {
+        const string Folder = $"/etc/systemd/system/{Unit}.service.d", DropIn = $"{Folder}/watch-files.conf";
+        if (File.Exists(DropIn)) return false;
+        Directory.CreateDirectory(Folder);
+        AtomicFile.Write(DropIn, "[Service]\nAmbientCapabilities=CAP_DAC_READ_SEARCH\nCapabilityBoundingSet=CAP_DAC_READ_SEARCH\n");
+        await UnitInstaller.RunAsync("systemctl", "daemon-reload");
+        return true;
     }
 
     private static async Task WaitAsync(AgentJoin join, string data, CommandTerminal terminal, CancellationToken cancel)

@@ -6,6 +6,7 @@ using Massif.Mis.Edge.Inputs.Forward;
 using Massif.Mis.Edge.Inputs.Gateways;
 using Massif.Mis.Edge.Inputs.Gelf;
 using Massif.Mis.Edge.Inputs.Http;
+using Massif.Mis.Edge.Inputs.Integrity;
 using Massif.Mis.Edge.Inputs.Journal;
 using Massif.Mis.Edge.Inputs.Kafka;
 using Massif.Mis.Edge.Inputs.Kubernetes;
@@ -40,6 +41,7 @@ public static class InputFactories
         GelfTcpOptions gelf => new GelfTcpFactory(gelf),
         GelfUdpOptions gelf => new GelfUdpFactory(gelf),
         HttpOptions http => new HttpFactory(http),
+        IntegrityOptions integrity => new IntegrityFactory(integrity),
         JournalOptions journal => new JournalFactory(journal),
         KafkaOptions kafka => new KafkaFactory(kafka),
         KubernetesOptions kubernetes => new KubernetesFactory(kubernetes),

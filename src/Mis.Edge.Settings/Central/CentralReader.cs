@@ -26,6 +26,7 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
         ("files", "paths exclude from app host multiline", FilesOptions.Read),
         ("kubernetes", "directory api include exclude from multiline", KubernetesOptions.Read),
         ("journal", "units identifiers from", JournalOptions.Read),
+        ("integrity", "paths exclude rescan_seconds", IntegrityOptions.Read),
         ("syslog", $"protocol {Listener}", (name, map) => IsUdp(map) ? SyslogUdpOptions.Read(name, map) : SyslogTcpOptions.Read(name, map)),
         ("gelf", $"protocol {Listener}", (name, map) => IsUdp(map) ? GelfUdpOptions.Read(name, map) : GelfTcpOptions.Read(name, map)),
         ("relp", Listener, RelpOptions.Read),
@@ -98,6 +99,7 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
             if (entry.Has("directory") && errors.Count == before) CheckPath(entry, entry.Entries["directory"]);
             if (kind.Section == "kubernetes" && (!entry.Has("directory") || entry.Flag("api", true)))
                 entry.Error(entry, "requires directory and api: false, because a central input connects nowhere");
+            if (kind.Section == "integrity" && !entry.Has("paths")) entry.Error(entry, "requires paths, within this node's fleet.paths");
             if (errors.Count > before) continue;
             var input = kind.Read(entry.Name("name"), entry) with { IsOnce = entry.Flag("once", false) };
             if (errors.Count > before) continue;

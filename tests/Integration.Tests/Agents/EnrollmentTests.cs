@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Integration.Tests.Erasures;
 using Massif.Mis.Edge.Agent;
 
 namespace Massif.Integration.Tests.Agents;
@@ -23,16 +24,21 @@ public sealed class EnrollmentTests : IAsyncLifetime
     {
         var logs = Directory.CreateDirectory(It.At("logs")).FullName;
         await File.WriteAllTextAsync($"{logs}/shop.log", "marker one\n");
-        await It.ConfigureAgentsAsync($"inputs: {{files: [{{name: shop, paths: [{logs}/shop.log]}}]}}\n");
+        var watch = $"integrity: [{{name: watch, paths: [{logs}/authorized_keys]}}]";
+        await It.ConfigureAgentsAsync($"inputs: {{files: [{{name: shop, paths: [{logs}/shop.log]}}], {watch}}}\n");
         var token = await It.InviteAgentAsync();
-        await JoinAsync(token, "web-1", 0, "Enrolled as web-1", "--allow-path", logs);
+        await JoinAsync(token, "web-1", 0, "Enrolled as web-1", "--allow-path", logs, "--watch-files");
         var file = It.At("web-1/agent.yaml");
-        Assert.Equal("journal", Assert.Single(AgentOptions.Load(file).Options!.Inputs).Name);
+        Assert.Equal(["journal", "integrity"], AgentOptions.Load(file).Options!.Inputs.Select(input => input.Name));
         var lines = await File.ReadAllLinesAsync(file);
-        await File.WriteAllLinesAsync(file, [.. lines[..2], .. lines[4..]]); // Without this machine's journal.
+        await File.WriteAllLinesAsync(file, [.. lines[..2], .. lines[5..]]); // Without this machine's journal and files.
+        await JoinAsync(token, "web-1", 2, "needs this line", "--watch-files");
         using (var agent = Start("web-1"))
         {
             await It.DeliveredAsync("marker one", 1, It.Cores);
+            await Wait.UntilAsync(() => Directory.GetFiles(It.At("web-1/data/inputs"), "baseline", SearchOption.AllDirectories) is [_]);
+            await File.WriteAllTextAsync($"{logs}/authorized_keys", "key");
+            await It.AwaitAsync("SSH keys changed", "alarms");
             await It.RunAsync("agent", "retire", "web-1", "--yes");
             await Wait.UntilAsync(() => agent.LastWords().Contains("rejected: 500 this agent was retired", StringComparison.Ordinal));
             await JoinAsync(token, "web-1", 1, "was retired");

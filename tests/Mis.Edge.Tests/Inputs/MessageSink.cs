@@ -34,6 +34,8 @@ internal sealed class MessageSink : IInputSink
     /// <summary>Gets the size of the largest buffer that a message kept in memory.</summary>
     public int LargestBuffer { get; private set; }
 
+    public List<SourceMark> Marks { get; } = [];
+
     public int PromptQuestions { get; private set; }
 
     /// <summary>Gets or sets whether it stores marks, which an edge below their feature level does not.</summary>
@@ -80,6 +82,7 @@ internal sealed class MessageSink : IInputSink
     {
         lock (_messages)
         {
+            Marks.Add(mark);
             if (!HasMarks || !mark.IsSet || _marks.Advance(mark)) return Message(input, bytes, peer: null, known);
             Repeats++;
             return default;
