@@ -30,6 +30,9 @@ public readonly ref struct EventView
     /// <summary>Gets the cutoff of its batch (see <see cref="Lateness"/>). Only readers of ordered batches set it.</summary>
     public long Cutoff { get; init; }
 
+    /// <summary>Whether it is in its place. Only an output that sorts by time sets it.</summary>
+    public EventPlacement Placement { get; init; }
+
     /// <summary>Gets the quality of the trusted time.</summary>
     public TimeQuality Quality => (TimeQuality)(_header[EventFormat.QualityAt] & 0xF);
 

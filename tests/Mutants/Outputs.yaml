@@ -13,8 +13,8 @@
 - name: The gateway acknowledges before its disk has synced (F5)
   patches:
     - file: src/Outputs/Gateway/GatewayHost.cs
-      find: "        _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress.Position));\n"
-      replace: "        output.OnStored(output.Progress.Position);\n"
+      find: "        _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress));\n"
+      replace: "        output.OnStored(output.Progress);\n"
   scenario: Outputs
   replicas: 4
   violates: [AckedIsWritten]

@@ -80,9 +80,20 @@ internal static class OutputCommand
             DefaultValueFactory = _ => "now",
         };
         from.AcceptOnlyFromAmong("now", "beginning");
+        var order = new Option<string?>("--order")
+        {
+            Description = "Order of the events: agreed (default), or time to sort them by trusted time.",
+            HelpName = "ORDER",
+        };
+        order.AcceptOnlyFromAmong([.. Enum.GetValues<OutputOrder>().Select(YamlMap.Word)]);
+        var wait = new Option<string?>("--wait")
+        {
+            Description = "With --order time, how long an event waits for earlier ones: 100ms to 30s. Default: 2s.",
+            HelpName = "DURATION",
+        };
         var command = new Command("add", "Add an output. It starts once the cores have agreed on it.")
         {
-            name, to, gateway, send, where, format, from,
+            name, to, gateway, send, where, format, from, order, wait,
         };
         command.Bind((parse, session, cancel) => ChangeAsync(session, present =>
         {
@@ -103,12 +114,15 @@ internal static class OutputCommand
             if (parse.GetValue(where) is { } condition) settings.Add(("where", condition));
             if (parse.GetValue(format) is { } form) settings.Add(("format", form));
             if (parse.GetValue(from) == "beginning") settings.Add(("from", "beginning"));
+            if (parse.GetValue(order) == "time") settings.Add(("order", "time"));
+            if (parse.GetValue(wait) is { } duration) settings.Add(("wait", duration));
             if (OddOne(destination) is { } odd) throw Failure.Invalid($"\"{odd}\" is not KEY=VALUE.");
             return OutputEdit.Add(present, settings, destination[0], destination.Skip(1));
         }, cancel));
         return command.WithExamples(
             "massif output add archive --to file path=/var/log/massif/events.jsonl",
             "massif output add logins --where \"event.category == authentication\" --to file path=/var/log/massif/logins.jsonl",
+            "massif output add siem --order time --wait 2s --to file path=/var/log/massif/sorted.jsonl",
             "massif output add night --where \"massif.alarm.severity in (high, critical)\" --to mail address=soc@example.org");
     }
 

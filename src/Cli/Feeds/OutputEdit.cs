@@ -47,6 +47,8 @@ internal static class OutputEdit
             // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
             if (!Feature.Idmef.IsAt(featureLevel) && FormatKinds.IsIdmef(output.Format))
                 output.Map.Error("format", Feature.Idmef.UpgradeMessage($"is {output.Format}, which requires"));
+            if (!Feature.TimeOrderedOutputs.IsAt(featureLevel) && output.Map.Has("order"))
+                output.Map.Error("order", Feature.TimeOrderedOutputs.UpgradeMessage());
             if (!Feature.Incidents.IsAt(featureLevel) && NotificationKinds.Tickets.Contains(output.To.Text("kind")))
                 output.To.Error("kind", Feature.Incidents.UpgradeMessage("is a ticket system, which requires"));
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Configuration;
 using Massif.Contracts;
 
 namespace Massif.Cli;
@@ -21,7 +22,7 @@ internal static class OutputTable
                 Number(output.LagEvents),
                 (output.WaitingSince ?? output.StandsSince) is { } since ? Age(DateTimeOffset.UtcNow - since) : "-",
                 Number(output.Refused),
-                Output.Printable(output.Trouble ?? ""));
+                Output.Printable(output.Trouble ?? OrderOf(output)));
         }
 
         return table;
@@ -32,6 +33,9 @@ internal static class OutputTable
         if (output.Paused) return "paused";
         return output.IsStuck || output.Trouble is not null ? "stuck" : output.Records == 0 ? "new" : "works";
     }
+
+    private static string OrderOf(OutputReport output) =>
+        output.OrderWaitMs is { } wait ? $"time order, waits {YamlMap.DurationText(TimeSpan.FromMilliseconds(wait))}" : "";
 
     private static string Number(IFormattable number) => number.ToString(null, CultureInfo.InvariantCulture);
 

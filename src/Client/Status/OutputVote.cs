@@ -59,6 +59,7 @@ internal static class OutputVote
             StandsSeconds = votes.Highest(reports.Select(report => report.StandsSeconds)),
             StandsSince = stalls.Count < votes.OneCorrect ? null : votes.Lowest(stalls.Select(report => report.StandsSince)),
             Paused = votes.Highest(reports.Select(report => report.Paused)),
+            OrderWaitMs = votes.Highest(reports.Select(report => report.OrderWaitMs).Where(wait => wait > 0)),
             GatewayIsLinked = votes.Lowest(reports.Select(report => report.GatewayIsLinked)),
             Trouble = errors.Count < votes.OneCorrect ? null
                 : votes.Identical(errors).FirstOrDefault() ?? "the cores give different reasons",

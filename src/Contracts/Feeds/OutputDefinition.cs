@@ -48,6 +48,18 @@ public enum OutputStart : byte
     Beginning,
 }
 
+/// <summary>The order in which an output writes events.</summary>
+public enum OutputOrder : byte
+{
+    /// <summary>As the cores agreed on their batches.</summary>
+    [JsonStringEnumMemberName("agreed")]
+    Agreed,
+
+    /// <summary>By trusted time and ID.</summary>
+    [JsonStringEnumMemberName("time")]
+    Time,
+}
+
 /// <summary>An output: what goes where. The settings of the destination are only read by its gateway.</summary>
 /// <param name="Name">Unique name.</param>
 /// <param name="Gateway">Id of the gateway that writes it.</param>
@@ -77,6 +89,9 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     /// <summary>Gets the longest time that a record waits for its destination. Older ones are left out and reported as a gap.</summary>
     public TimeSpan WaitMax { get; init; } = TimeSpan.FromDays(30);
 
+    /// <summary>How long an event waits for earlier ones; null if the output does not sort by time.</summary>
+    public TimeSpan? OrderWait { get; init; }
+
     /// <summary>Gets how often an operator asked to send refused records again.</summary>
     public int Retries { get; init; }
 
@@ -98,7 +113,8 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
 
     /// <summary>Returns whether another definition sends the same from the cores.</summary>
     public bool SendsLike(OutputDefinition other) =>
-        (Name, Gateway, Content, Where) == (other?.Name, other?.Gateway, other?.Content, other?.Where);
+        (Name, Gateway, Content, Where, OrderWait is null)
+        == (other?.Name, other?.Gateway, other?.Content, other?.Where, other?.OrderWait is null);
 
     /// <summary>Returns whether another definition says the same in every key.</summary>
     public bool IsEqualTo(OutputDefinition other) => TextOf(Map) == TextOf(other?.Map);
@@ -138,6 +154,9 @@ public sealed class OutputList
 
     private const int ShownMax = 400; // Characters of a condition.
 
+    private static readonly TimeSpan MinWait = TimeSpan.FromMilliseconds(100), DefaultWait = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxWait = OutputDefinition.StuckAfter / 2; // The position stands still for that long.
+
     private OutputList(string text, IReadOnlyList<OutputDefinition> outputs) => (Text, Outputs) = (text, outputs);
 
     /// <summary>Gets a number for the text, by which a change names the list that it replaces.</summary>
@@ -162,7 +181,8 @@ public sealed class OutputList
     /// <param name="file">The name of the text in messages.</param>
     /// <param name="text">The text.</param>
     /// <param name="errors">Gets the mistakes.</param>
-    public static OutputList? Parse(string file, string text, ConfigErrors errors)
+    /// <param name="level">The feature level, which decides which keys are known.</param>
+    public static OutputList? Parse(string file, string text, ConfigErrors errors, int level = FeatureLevels.Newest)
     {
         ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
@@ -170,7 +190,7 @@ public sealed class OutputList
         var outputs = new List<OutputDefinition>();
         foreach (var map in root.Maps("outputs", 0, OutputsMax))
         {
-            var output = Read(map);
+            var output = Read(map, level);
             if (outputs.Exists(other => other.Name == output.Name)) map.Error("name", $"\"{output.Name}\" is a duplicate output name");
             outputs.Add(output);
         }
@@ -237,7 +257,7 @@ public sealed class OutputList
         return $"{condition[..(keepsPair ? ShownMax - 1 : ShownMax)]} ...";
     }
 
-    private static OutputDefinition Read(YamlMap map)
+    private static OutputDefinition Read(YamlMap map, int level)
     {
         var content = map.Enum<OutputContent>("send", OutputContent.Events);
         var to = map.Map("to");
@@ -251,8 +271,22 @@ public sealed class OutputList
             Paused = map.Flag(OutputDefinition.PausedKey, false),
             WaitMax = map.Duration("wait_max", TimeSpan.FromMinutes(1), TimeSpan.FromDays(3650), TimeSpan.FromDays(30)),
             Retries = (int)map.Integer(OutputDefinition.RetriesKey, 0, int.MaxValue, 0),
+            OrderWait = Feature.TimeOrderedOutputs.IsAt(level) ? ReadOrderWait(map, content) : null,
         };
         map.End();
         return output;
+    }
+
+    private static TimeSpan? ReadOrderWait(YamlMap map, OutputContent content)
+    {
+        if (map.Enum<OutputOrder>("order", OutputOrder.Agreed) == OutputOrder.Agreed)
+        {
+            map.Refuse("wait", "applies only if the order is time");
+            return null;
+        }
+
+        if (content is not (OutputContent.Events or OutputContent.Gaps))
+            map.Error("order", $"cannot be time: only events are sorted, and the output sends {YamlMap.Word(content)}");
+        return map.Duration("wait", MinWait, MaxWait, DefaultWait);
     }
 }

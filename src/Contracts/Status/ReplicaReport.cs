@@ -182,6 +182,9 @@ public sealed record OutputReport(
     /// <summary>Gets whether an operator has paused it.</summary>
     public bool Paused { get; init; }
 
+    /// <summary>How long an event waits for earlier ones, in milliseconds. Absent if the output does not sort by time.</summary>
+    public long? OrderWaitMs { get; init; }
+
     /// <summary>Gets whether nothing was written for <see cref="OutputDefinition.StuckAfter"/> although something waits.</summary>
     [JsonIgnore]
     public bool IsStuck => !Paused && StandsSeconds > OutputDefinition.StuckAfter.TotalSeconds;

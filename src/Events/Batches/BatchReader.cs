@@ -76,6 +76,27 @@ public readonly ref struct BatchReader
     internal static int StartLength(ReadOnlySpan<byte> head, int batchLength) =>
         head.Length >= EventFormat.BatchHead && LengthOf(head) == batchLength ? Math.Clamp(TextsAtOf(head), 0, batchLength) : 0;
 
+    /// <summary>Opens a batch that <see cref="TryOpen"/> has accepted, without checking it again.</summary>
+    internal static BatchReader Reopen(ReadOnlySpan<byte> batch) => new(batch, LayoutOf(batch));
+
+    /// <summary>Returns one event, given its <see cref="Enumerator.Offsets"/>.</summary>
+    internal EventView At(int index, (int Fields, int Text) offsets)
+    {
+        var header = HeaderBytes(HeaderNumber(index));
+        var rawLength = RawLength(header, index);
+        return new(
+            header,
+            _batch.Slice(offsets.Fields, EventFormat.FieldsLength(header)),
+            _batch.Slice(offsets.Text, rawLength),
+            rawLength,
+            TimeAt(_layout.TimesObservedAt, index),
+            TimeAt(_layout.TimesAt, index));
+    }
+
+    private static BatchLayout LayoutOf(ReadOnlySpan<byte> batch) => new(
+        BinaryPrimitives.ReadUInt16LittleEndian(batch[EventFormat.BatchCountAt..]),
+        BinaryPrimitives.ReadUInt16LittleEndian(batch[EventFormat.BatchHeadersAt..]));
+
     private static int LengthOf(ReadOnlySpan<byte> batch) => BinaryPrimitives.ReadInt32LittleEndian(batch[EventFormat.BatchLengthAt..]);
 
     private static int TextsAtOf(ReadOnlySpan<byte> batch) => BinaryPrimitives.ReadInt32LittleEndian(batch[EventFormat.BatchTextsAt..]);
@@ -86,9 +107,7 @@ public readonly ref struct BatchReader
         reader = default;
         if (batch.Length < EventFormat.BatchHead) return "shorter than a batch header";
         if (batch[0] != EventFormat.Version) return "unknown format version";
-        var layout = new BatchLayout(
-            BinaryPrimitives.ReadUInt16LittleEndian(batch[EventFormat.BatchCountAt..]),
-            BinaryPrimitives.ReadUInt16LittleEndian(batch[EventFormat.BatchHeadersAt..]));
+        var layout = LayoutOf(batch);
         if (batch[1] != 0 || BinaryPrimitives.ReadUInt16LittleEndian(batch[(EventFormat.BatchHeadersAt + 2)..]) != 0)
             return "reserved bits are set";
         if (layout.Events > BatchBuilder.EventsMax) return "too many events";
@@ -151,6 +170,9 @@ public readonly ref struct BatchReader
 
         /// <summary>Gets the number of the current event's header.</summary>
         public int HeaderNumber { get; private set; }
+
+        /// <summary>Where the fields and the raw line of the current event begin.</summary>
+        internal readonly (int Fields, int Text) Offsets => (_fieldsAt, _textAt);
 
         /// <summary>Gets the current event.</summary>
         public readonly EventView Current => new(

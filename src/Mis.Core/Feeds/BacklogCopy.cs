@@ -137,6 +137,7 @@ internal sealed class BacklogCopy(IKernel kernel, Feed feed, OutputProtocol outp
     {
         var head = found.Entry.Head;
         if (head.Kind == OutputItemKind.Batch) return outputs.Entries.WithPayload(found);
+        if (head.Kind == OutputItemKind.Frontier) return found; // It quotes nothing, and all cores must send the same.
         if (position > outputs.Entries.ReadRedactions()!.LastAgreedAt(head.Tenant)) return found;
         var blank = OutputEntries.Blank(found.Entry);
         var entry = isNeeded ? found.Entry : blank with { Head = blank.Head with { Tenant = head.Tenant } };

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Core.Feeds;
 
@@ -6,26 +7,29 @@ namespace Massif.Mis.Core.Feeds;
 internal sealed class GatewayMemory
 {
     private const int EntryBytes = 4 + 8 + 8;
+    private const uint HasCursor = 0x8000_0000; // In the number of an output. Only brokers have such numbers, and they are not remembered.
 
-    private readonly SortedDictionary<uint, (ulong Life, ulong Position)> _outputs = [];
+    private readonly SortedDictionary<uint, (ulong Life, ulong Position, SortCursor? Sorted)> _outputs = [];
 
-    /// <summary>Returns the last life and position of an output; null if there was none.</summary>
-    public (ulong Life, ulong Position)? this[uint output] => _outputs.TryGetValue(output, out var known) ? known : null;
+    /// <summary>Returns the last life, position and cursor of an output; null if there was none.</summary>
+    public (ulong Life, ulong Position, SortCursor? Sorted)? this[uint output] =>
+        _outputs.TryGetValue(output, out var known) ? known : null;
 
     /// <summary>Notes where a gateway stands.</summary>
-    public void Set(uint output, ulong life, ulong position) => _outputs[output] = (life, position);
+    public void Set(uint output, ulong life, ulong position, SortCursor? sorted = null) => _outputs[output] = (life, position, sorted);
 
     /// <summary>Returns everything as bytes.</summary>
     public ReadOnlyMemory<byte> ToBytes()
     {
-        var bytes = new byte[_outputs.Count * EntryBytes];
+        var bytes = new byte[_outputs.Values.Sum(known => LengthOf(known.Sorted))];
         var rest = bytes.AsSpan();
-        foreach (var (output, (life, position)) in _outputs)
+        foreach (var (output, (life, position, sorted)) in _outputs)
         {
-            BinaryPrimitives.WriteUInt32LittleEndian(rest, output);
+            BinaryPrimitives.WriteUInt32LittleEndian(rest, sorted is null ? output : output | HasCursor);
             BinaryPrimitives.WriteUInt64LittleEndian(rest[4..], life);
             BinaryPrimitives.WriteUInt64LittleEndian(rest[12..], position);
-            rest = rest[EntryBytes..];
+            sorted?.ToBytes().CopyTo(rest[EntryBytes..]);
+            rest = rest[LengthOf(sorted)..];
         }
 
         return bytes;
@@ -34,12 +38,18 @@ internal sealed class GatewayMemory
     /// <summary>Restores what <see cref="ToBytes"/> returned.</summary>
     public void Restore(ReadOnlySpan<byte> bytes)
     {
-        for (; bytes.Length >= EntryBytes; bytes = bytes[EntryBytes..])
+        while (bytes.Length >= EntryBytes)
         {
+            var output = BinaryPrimitives.ReadUInt32LittleEndian(bytes);
+            SortCursor? sorted = (output & HasCursor) == 0 ? null : SortCursor.Read(bytes[EntryBytes..]);
             Set(
-                BinaryPrimitives.ReadUInt32LittleEndian(bytes),
+                output & ~HasCursor,
                 BinaryPrimitives.ReadUInt64LittleEndian(bytes[4..]),
-                BinaryPrimitives.ReadUInt64LittleEndian(bytes[12..]));
+                BinaryPrimitives.ReadUInt64LittleEndian(bytes[12..]),
+                sorted);
+            bytes = bytes[LengthOf(sorted)..];
         }
     }
+
+    private static int LengthOf(SortCursor? sorted) => EntryBytes + (sorted is null ? 0 : SortCursor.Length);
 }

@@ -58,6 +58,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
     public bool Accepts(in FeedEntry entry)
     {
         if (entry.Head.Tenant != definition.Tenant.Number) return false;
+        if (entry.Head.Kind == OutputItemKind.Frontier) return definition.OrderWait is not null;
         return definition.IsOfBroker ? IsForBroker(entry) : _condition.Accepts(entry);
     }
 

@@ -96,6 +96,7 @@ public sealed class OutputProtocol : IProtocol
         if ((FrameType)Frames.TypeOf(frame.Span) == FrameType.OutputAck)
         {
             if (OutputFrames.ReadAck(body) is not { } ack) return false;
+            if (ack.Sorted is not null && !_kernel.Parts.Domain.Has(Feature.TimeOrderedOutputs)) return false;
             if (ack.Output == OutputKey.OfBroker(from) && BrokerOf(from) is null) AddBroker(from, now);
             _onAck.Count(TakeAck(from, ack, now.Now));
             return true;
@@ -181,7 +182,7 @@ public sealed class OutputProtocol : IProtocol
         {
             if (!session.Definition.Tenant.IsDefault || session.ActiveFilter is not { } filter) continue;
             _filters.Add(filter);
-            needed = Math.Min(needed, session.Position);
+            needed = Math.Min(needed, session.Consumed);
         }
 
         _feed.Selections.RemoveThrough(needed);
@@ -194,14 +195,15 @@ public sealed class OutputProtocol : IProtocol
         // A gateway may still use an earlier revision, and then learns the present one.
         if (SessionsOf(from).FirstOrDefault(one => one.Key.Number == ack.Output.Number) is not { } session)
             return VerdictOnOther(ack.Output);
-        if (ack.Position > _feed.Head && ack.Life > 0) return Verdict.Early; // This replica is behind.
+        if (ack.Consumed > _feed.Head && ack.Life > 0) return Verdict.Early; // This replica is behind.
         if (ack.Life == ulong.MaxValue) return Verdict.NotEntitled; // No later life could follow.
         if (ack.Life > session.Sender.Life && !session.MayAsk(now)) return Verdict.Refused; // It would get everything again.
-        var before = (session.Sender.Life, session.Sender.Acked);
+        var before = session.Memory;
         session.OnAck(ack, now);
-        if (before == (session.Sender.Life, session.Sender.Acked)) return Verdict.Duplicate;
+        var after = session.Memory;
+        if (before == after) return Verdict.Duplicate;
         if (session.Definition.IsOfBroker) return Verdict.Accepted;
-        _feed.Gateways.Set(ack.Output.Number, session.Sender.Life, session.Sender.Acked);
+        _feed.Gateways.Set(ack.Output.Number, after.Life, after.Position, after.Sorted);
         _noteAt ??= now.PlusMilliseconds(NoteMs);
         return Verdict.Accepted;
     }
@@ -262,7 +264,7 @@ public sealed class OutputProtocol : IProtocol
 
         // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
         var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;
-        if (_feed.Gateways[key.Number] is var (life, position)) session.Sender.Restore(isNew ? 0 : life, position);
+        if (_feed.Gateways[key.Number] is var (life, position, sorted)) session.Restore(isNew ? 0 : life, position, sorted);
         return session;
     }
 

@@ -37,6 +37,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private long? _redaction; // The newest that the gateway's digests from this replica are known to reflect.
     private (ulong Life, ulong Through) _outdated; // Up to where the gateway may have digests from before a redaction.
     private ulong _countedThrough;
+    private (ulong Written, SortCursor Cursor)? _sorted; // Of a sorted output, whose sender knows only what is consumed (F13).
 
     /// <summary>Begins an output, or a new revision of it.</summary>
     public OutputSession(
@@ -69,10 +70,16 @@ internal sealed class OutputSession : IForwardingSenderEffects
     public ForwardingSender Sender { get; }
 
     /// <summary>Gets its filter while it keeps up, so that new batches are sent soon; otherwise null.</summary>
-    public OutputFilter? ActiveFilter => Sender.IsKnown && !Definition.Paused && _feed.Head <= Position + MaxLag ? _maker.Filter : null;
+    public OutputFilter? ActiveFilter => Sender.IsKnown && !Definition.Paused && _feed.Head <= Consumed + MaxLag ? _maker.Filter : null;
 
     /// <summary>Gets the position up to which everything is written, or before which the output does not begin.</summary>
-    public ulong Position => Math.Max(Sender.Acked, Start);
+    public ulong Position => Math.Max(Written, Start);
+
+    /// <summary>The position after which the gateway needs items, unless it starts again.</summary>
+    public ulong Consumed => Math.Max(Sender.Acked, Start);
+
+    /// <summary>The gateway's life and what it has written, as it last said.</summary>
+    public (ulong Life, ulong Position, SortCursor? Sorted) Memory => (Sender.Life, Written, _sorted?.Cursor);
 
     /// <summary>Gets whether it is not paused, and this replica knows which events it must leave out.</summary>
     public bool MaySend => !Definition.Paused && _entries.ReadRedactions() is not null;
@@ -85,6 +92,15 @@ internal sealed class OutputSession : IForwardingSenderEffects
 
     /// <summary>Gets when the last report came.</summary>
     public Instant ReportedAt { get; private set; }
+
+    private ulong Written => _sorted?.Written ?? Sender.Acked;
+
+    /// <summary>Restores what the gateway said before this session began.</summary>
+    public void Restore(ulong life, ulong position, SortCursor? sorted)
+    {
+        Sender.Restore(life, position);
+        _sorted = sorted is { } cursor ? (position, cursor) : null;
+    }
 
     /// <summary>
     /// Returns whether a question of the gateway is answered now. A short question can have megabytes as its answer, and a correct gateway
@@ -101,13 +117,13 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <summary>The gateway reports.</summary>
     public void OnAck(OutputAck ack, Instant now)
     {
-        if (ack.Life == 0 || ack.Output != Key || !Sender.OnAck(ack.Life, ack.Position, now))
+        if (ack.Life == 0 || ack.Output != Key || !Sender.OnAck(ack.Life, ack.Consumed, now))
         {
-            var position = Math.Max(Start, Sender.Acked);
-            _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(new OutputMemory(Key, Sender.Life, position)));
+            SendMemory();
             return;
         }
 
+        if (ack.Consumed == Sender.Acked) _sorted = ack.Sorted is { } cursor ? (ack.Position, cursor) : null;
         (Report, ReportedAt) = (ack, now);
         RequestNewLife();
     }
@@ -141,6 +157,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
             StandsSeconds = _standstill.Nanoseconds / 1_000_000_000,
             GatewayIsLinked = _kernel.Parts.Links.IsUp(_gateway),
             Paused = Definition.Paused,
+            OrderWaitMs = (long?)Definition.OrderWait?.TotalMilliseconds,
         };
     }
 
@@ -240,7 +257,8 @@ internal sealed class OutputSession : IForwardingSenderEffects
         _redaction = erased.Last;
         var cursor = new FeedCursor();
         var last = Math.Min(erased.LastAgreedAt(Definition.Tenant.Number), Sender.Acked + Window);
-        for (var position = Sender.Acked + 1; position <= last && !Definition.Paused; position++)
+        var waiting = Math.Min(Sender.Acked - Written, SortCursor.MaxSpan + Window); // A faulty gateway can claim any number.
+        for (var position = Sender.Acked - waiting + 1; position <= last && !Definition.Paused; position++)
         {
             if (!_entries.IsChanged(position, cursor)) continue;
             _outdated = (Sender.Life, last);
@@ -252,9 +270,12 @@ internal sealed class OutputSession : IForwardingSenderEffects
     // A gateway counts only the first digest of each replica. It forgets them, and its queue, when f + 1 send their memory.
     private void RequestNewLife()
     {
-        if (Sender.Life != _outdated.Life || Sender.Acked >= _outdated.Through) return;
-        _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(new OutputMemory(Key, Sender.Life, Position)));
+        if (Sender.Life != _outdated.Life || Written >= _outdated.Through) return;
+        SendMemory();
     }
+
+    private void SendMemory() => _kernel.Parts.Links.TrySend(
+        _gateway, OutputFrames.Build(new OutputMemory(Key, Sender.Life, Position) { Sorted = _sorted?.Cursor }));
 
     /// <summary>Says from which position on this replica has items, if the gateway needs it next or has asked for it.</summary>
     private bool SendGone(ulong position) =>

@@ -17,9 +17,13 @@ public readonly struct RecordId
     /// <summary>Gets the edge that published the event; null for what is no event.</summary>
     public string? Edge => _event.Edge;
 
-    /// <summary>Returns whether both are events of one batch.</summary>
-    public bool IsOfBatch(RecordId other) =>
-        _text is null && other._text is null && _event with { Index = 0 } == other._event with { Index = 0 };
+    /// <summary>In a sorted output, a number that the events of one step share within their block; otherwise 0.</summary>
+    internal int Step { get; init; }
+
+    /// <summary>Returns whether both are events of one batch, or of one step of a sorted output. Those always come together.</summary>
+    public bool IsOfBatch(RecordId other) => Step != 0 || other.Step != 0
+        ? Step == other.Step
+        : _text is null && other._text is null && _event with { Index = 0 } == other._event with { Index = 0 };
 
     /// <inheritdoc />
     public override string ToString() => _text ?? _event.ToString();

@@ -65,6 +65,12 @@ internal sealed class CefFormat : IOutputFormat
             pairs.Add("cn1Label"u8, "massifLateMs"u8);
         }
 
+        if (OrderMark.Of(view) is { IsEmpty: false } mark)
+        {
+            pairs.Add("cs3"u8, mark);
+            pairs.Add("cs3Label"u8, OrderMark.ShortName);
+        }
+
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

@@ -14,14 +14,21 @@ namespace Massif.Outputs.Formats;
 internal sealed class EcsFormat : JsonFormat
 {
     private readonly EventJsonWriter _events = new();
-    private readonly ArrayBufferWriter<byte> _geo = new();
+    private readonly ArrayBufferWriter<byte> _more = new();
 
     /// <inheritdoc />
     public override void Write(IBufferWriter<byte> destination, in EventView view, EventId id)
     {
-        _geo.ResetWrittenCount();
-        EcsGeo.Write(_geo, view);
-        _events.Write(destination, view, id, _geo.WrittenSpan);
+        _more.ResetWrittenCount();
+        EcsGeo.Write(_more, view);
+        if (OrderMark.Of(view) is { IsEmpty: false } mark)
+        {
+            _more.Write(",\"massif.order\":\""u8);
+            _more.Write(mark);
+            _more.Write("\""u8);
+        }
+
+        _events.Write(destination, view, id, _more.WrittenSpan);
     }
 
     /// <inheritdoc />

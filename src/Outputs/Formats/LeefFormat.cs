@@ -50,6 +50,7 @@ internal sealed class LeefFormat : IOutputFormat
         if (view.Count > 1) pairs.Add("eventCount"u8, view.Count);
         if (view.HasTags) pairs.Add("tags"u8, view.Tags);
         pairs.Add("massifLateMs"u8, view, EventField.Late);
+        if (OrderMark.Of(view) is { IsEmpty: false } mark) pairs.Add(OrderMark.ShortName, mark);
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

@@ -63,6 +63,7 @@ internal sealed class OcsfFormat : JsonFormat
         if (!view.Raw.IsEmpty) WriteText(json, "raw_data"u8, view, EventField.Original);
         json.WriteStartObject("unmapped"u8);
         foreach (var field in isLogin ? UnmappedOfLogins : UnmappedAlways) EventJson.WriteField(json, view, field);
+        if (OrderMark.Of(view) is { IsEmpty: false } mark) json.WriteString(OrderMark.Name, mark);
         json.WriteEndObject();
         json.WriteEndObject();
     }

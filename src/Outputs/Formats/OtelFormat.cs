@@ -38,6 +38,7 @@ internal sealed class OtelFormat : JsonFormat
             if (PodLabels.NameOf(extra) is { } ofPod) WriteAttribute(json, ofPod, extra.Value);
         }
 
+        if (OrderMark.Of(view) is { IsEmpty: false } mark) WriteAttribute(json, OrderMark.Name, mark);
         if (EventTags.Any(view)) WriteTags(json, view);
         if (!view.Raw.IsEmpty) WriteAttribute(json, "log.record.original", view.Raw);
         End(json);

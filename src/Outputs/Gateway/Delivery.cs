@@ -71,7 +71,7 @@ internal sealed class Delivery(
     }
 
     /// <summary>Delivers or holds a block, however long it takes, and reports that everything up to a position is done.</summary>
-    public async Task WriteAsync(IReadOnlyList<OutputRecord> records, ulong position)
+    public async Task WriteAsync(IReadOnlyList<OutputRecord> records, FeedProgress feed)
     {
         if (_isReplay && records.Count > 0)
         {
@@ -87,7 +87,7 @@ internal sealed class Delivery(
             if (records.Count > 0) await ReportAsync();
         }
 
-        _progress = _progress with { Position = position };
+        _progress = _progress.At(feed);
         await FinishAsync();
     }
 

@@ -23,7 +23,7 @@ public sealed class GatewayHost
     private readonly VerdictCounters _onDigests, _onItem, _onGone;
     private readonly Dictionary<uint, GatewayOutput> _outputs = [];
     private readonly Dictionary<ushort, ListVote> _lists = []; // By tenant.
-    private readonly Queue<(long Ticket, uint Output, int Run, ulong Position)> _unsynced = new();
+    private readonly Queue<(long Ticket, uint Output, int Run, OutputProgress Progress)> _unsynced = new();
     private DomainDescription _domain;
     private RollbackWatch _rollback;
     private long _ticket;
@@ -120,7 +120,7 @@ public sealed class GatewayHost
         ArgumentNullException.ThrowIfNull(report);
         if (!_outputs.TryGetValue(report.Output, out var output) || !output.OnReport(report)) return;
         _log.Append(report.Output, output.Life, output.Progress);
-        _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress.Position));
+        _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress));
         _mustSync = true;
     }
 
@@ -151,9 +151,9 @@ public sealed class GatewayHost
             case FrameType.OutputList: return OnList(from, body.Span, now);
             case FrameType.OutputMemory:
                 if (OutputFrames.ReadMemory(body.Span) is not { } memory) return false;
-                if (Find(memory.Output) is { } lost && lost.OnMemory(from, memory) is var (life, position))
+                if (Find(memory.Output) is { } lost && lost.OnMemory(from, memory) is var (life, remembered))
                 {
-                    var progress = lost.Life == 0 ? Behind(position, lost.Key) : lost.Progress;
+                    var progress = lost.Life == 0 ? Behind(remembered, lost.Key) : lost.Progress;
                     Begin(lost, Math.Max(life + 1, (ulong)now.WallNanoseconds), progress);
                 }
 
@@ -163,7 +163,7 @@ public sealed class GatewayHost
                 if (Find(key) is { } named) _onDigests.Count(named.OnDigests(from, first, digests));
                 return true;
             case FrameType.OutputItem:
-                if (!OutputFrames.TryReadItem(body, out key, out position, out var head, out var payload)) return false;
+                if (!OutputFrames.TryReadItem(body, out key, out var position, out var head, out var payload)) return false;
                 if (Find(key) is { } taker) _onItem.Count(taker.OnItem(from, position, head, payload));
                 return true;
             case FrameType.OutputGone:
@@ -187,7 +187,7 @@ public sealed class GatewayHost
         foreach (var number in _log.After(position))
         {
             var (life, progress) = _log[number]!.Value;
-            _log.Append(number, life, progress with { Position = position });
+            _log.Append(number, life, progress.UpTo(position));
             _mustSync = true;
         }
 
@@ -257,7 +257,7 @@ public sealed class GatewayHost
     {
         if (_outputs.TryGetValue(key.Number, out var present))
         {
-            if (present.Key == key && present.Definition.IsEqualTo(definition) && present.Progress.Position <= highest) return;
+            if (present.Key == key && present.Definition.IsEqualTo(definition) && present.Progress.Through <= highest) return;
             present.End();
         }
 
@@ -266,26 +266,22 @@ public sealed class GatewayHost
         _outputs[key.Number] = output;
         // Another revision may have been written by another gateway, so the cores are asked where it stands.
         if (_log[key.Number] is not var (life, progress) || progress.Revision != key.Revision) return;
-        Begin(
-            output,
-            Math.Max(life + 1, (ulong)now.WallNanoseconds),
-            progress with { Position = Math.Min(progress.Position, highest) });
+        Begin(output, Math.Max(life + 1, (ulong)now.WallNanoseconds), progress.UpTo(highest));
     }
 
     /// <summary>Returns the progress behind a position that the cores remember, with what this gateway knows of the destination.</summary>
-    private OutputProgress Behind(ulong position, OutputKey key) => _log[key.Number] is var (_, known)
-        ? known with { Position = Math.Max(known.Position, position), Revision = key.Revision }
-        : OutputProgress.Behind(position) with { Revision = key.Revision };
+    private OutputProgress Behind(FeedProgress remembered, OutputKey key) =>
+        (_log[key.Number]?.Progress ?? OutputProgress.Behind(0)).AtLeast(remembered) with { Revision = key.Revision };
 
     private void Begin(GatewayOutput output, ulong life, OutputProgress progress)
     {
         var starts = _lists[output.Definition.Tenant.Number].Starts;
-        progress = progress with { Start = starts.FirstOrDefault(one => one.Key == output.Key).Start };
+        progress = progress with { Start = starts.FirstOrDefault(one => one.Key == output.Key).Start, Consumed = 0 };
         // The mark of one destination says nothing about another: a file could be cut to the length of another file.
         if (progress.Destination != output.Definition.Destination)
             progress = progress with { Mark = default, Destination = output.Definition.Destination };
         output.Begin(life, progress, ++_runs);
-        _unsynced.Enqueue((_ticket + 1, output.Key.Number, _runs, progress.Position));
+        _unsynced.Enqueue((_ticket + 1, output.Key.Number, _runs, progress));
         _log.Append(output.Key.Number, life, progress); // The next start must have a higher life, also if nothing is written until then.
         _mustSync = true;
     }
@@ -296,7 +292,7 @@ public sealed class GatewayHost
         while (_unsynced.TryPeek(out var entry) && entry.Ticket <= ticket)
         {
             _unsynced.Dequeue();
-            if (_outputs.TryGetValue(entry.Output, out var output) && output.Run == entry.Run) output.OnStored(entry.Position);
+            if (_outputs.TryGetValue(entry.Output, out var output) && output.Run == entry.Run) output.OnStored(entry.Progress);
         }
     }
 }

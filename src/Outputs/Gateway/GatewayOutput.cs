@@ -23,6 +23,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     private string _error = "";
     private Instant _askAt;
     private bool _isStored; // Whether the life and the position with which it began are durable.
+    private OutputProgress _stored = OutputProgress.Behind(0);
     private long _itemBytes;
 
     /// <summary>Makes one that has still to begin.</summary>
@@ -59,6 +60,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     public void Begin(ulong life, OutputProgress progress, int run)
     {
         (Life, Progress, Run, _error, _isStored) = (life, progress, run, "", false);
+        _stored = progress;
         ForgetAll();
         _receiver = new(_domain.Quorums, _domain.Epoch, Key.Number, new(), progress.Position);
         for (byte i = 0; i < _memories.Length; i++) _receiver.OnLink(new(i), _links.IsUp(_domain.NodeOf(new(i))));
@@ -101,7 +103,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     /// (F5); null before.
     /// </summary>
     /// <remarks>2f + k + 1 answers have f + 1 correct ones, so the (f + 1)-th largest position was really acknowledged.</remarks>
-    public (ulong Life, ulong Position)? OnMemory(ReplicaId from, OutputMemory memory)
+    public (ulong Life, FeedProgress Remembered)? OnMemory(ReplicaId from, OutputMemory memory)
     {
         if (_receiver is not null && memory.Life < Life) return null; // It will take the acknowledgement that is on its way.
         _memories[from.Index] = memory;
@@ -112,8 +114,9 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
         // After an old copy came back, a later life can stand at a lower position than an earlier one.
         var last = known.Where(one => one.Life >= life);
         var position = last.Select(one => one.Position).OrderDescending().ElementAt(_domain.Quorums.Faults);
+        var cursor = SortCursor.Vote([.. last.Select(one => one.Sorted ?? new(one.Position, default))], _domain.Quorums.Faults);
         Array.Clear(_memories);
-        return (life, _receiver is null ? position : Progress.Position);
+        return (life, new(position, Sorted: cursor.Next == default ? null : cursor));
     }
 
     /// <summary>A replica names digests.</summary>
@@ -154,11 +157,13 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
         return true;
     }
 
-    /// <summary>The progress up to a position is durable.</summary>
-    public void OnStored(ulong position)
+    /// <summary>Some progress is durable.</summary>
+    public void OnStored(OutputProgress progress)
     {
-        _isStored = true;
-        _receiver?.OnWritten(position);
+        var isWithinItem = progress.Sorted != _stored.Sorted && progress.Consumed == _stored.Consumed;
+        (_isStored, _stored) = (true, progress);
+        _receiver?.OnWritten(progress.Consumed);
+        if (isWithinItem) SendAck(progress.Consumed); // One item can release many blocks, which a successor should not repeat.
     }
 
     /// <summary>Does what is due at the end of a turn.</summary>
@@ -219,8 +224,12 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     public void SendQuestion(ulong from) => SendToAll(OutputFrames.Build(FrameType.OutputQuestion, Key, from));
 
     /// <inheritdoc />
-    public void SendAck(ulong position) =>
-        SendToAll(OutputFrames.Build(new OutputAck(Key, Life, position, Progress.Records, Progress.Refused, _error)));
+    public void SendAck(ulong position)
+    {
+        var ack = new OutputAck(Key, Life, position, Progress.Records, Progress.Refused, _error);
+        if (_stored.Sorted is { } cursor) ack = ack with { Position = _stored.Position, Consumed = position, Sorted = cursor };
+        SendToAll(OutputFrames.Build(ack));
+    }
 
     private void ForgetAll()
     {

@@ -1,4 +1,5 @@
 using Massif.Contracts;
+using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
 namespace Massif.Outputs.Gateway;
@@ -9,6 +10,12 @@ namespace Massif.Outputs.Gateway;
 /// <param name="Payload">The payload, which f + 1 replicas attest.</param>
 /// <param name="GapFrom">The first missing position; 0 if this is no gap.</param>
 public readonly record struct WriterItem(ulong Position, OutputItemHead? Head, ReadOnlyMemory<byte> Payload, ulong GapFrom = 0);
+
+/// <summary>How far into the feed a block brings its output.</summary>
+/// <param name="Position">See <see cref="OutputProgress.Position"/>.</param>
+/// <param name="Consumed">See <see cref="OutputProgress.Consumed"/>.</param>
+/// <param name="Sorted">See <see cref="OutputProgress.Sorted"/>.</param>
+public readonly record struct FeedProgress(ulong Position, ulong Consumed = 0, SortCursor? Sorted = null);
 
 /// <summary>What an output has written, as far as its next start must know it.</summary>
 /// <param name="Position">Everything up to this position is written.</param>
@@ -27,8 +34,32 @@ public sealed record OutputProgress(ulong Position, ulong Records, ulong Refused
     /// <summary>Gets the position at which the output was added. The cores name it, so it is not stored.</summary>
     public ulong Start { get; init; }
 
+    /// <summary>What a sorted output has written after the position; null for other outputs.</summary>
+    public SortCursor? Sorted { get; init; }
+
+    /// <summary>The position after which this run's writer needs items. It is not stored.</summary>
+    public ulong Consumed { get => Math.Max(field, Position); init; }
+
+    /// <summary>The last position of which anything can be written.</summary>
+    public ulong Through => Math.Max(Position, Sorted?.Through ?? 0);
+
     /// <summary>Returns the progress of an output that begins behind a position.</summary>
     public static OutputProgress Behind(ulong position) => new(position, 0, 0, 0, default);
+
+    /// <summary>Returns this progress at another place in the feed.</summary>
+    public OutputProgress At(FeedProgress feed) => this with { Position = feed.Position, Consumed = feed.Consumed, Sorted = feed.Sorted };
+
+    /// <summary>Returns this progress without what came after a position, because other entries have taken its place.</summary>
+    public OutputProgress UpTo(ulong last) => At(Position > last
+        ? new(last)
+        : new(Position, Sorted: Sorted is { } cursor ? cursor with { Through = Math.Min(cursor.Through, last) } : null));
+
+    /// <summary>Returns this progress, or what the cores remember where that is further on.</summary>
+    public OutputProgress AtLeast(FeedProgress remembered)
+    {
+        var isFurther = (Sorted ?? new(Position, default)).IsBefore(remembered.Sorted ?? new(remembered.Position, default));
+        return At(new(Math.Max(Position, remembered.Position), Sorted: isFurther ? remembered.Sorted : Sorted));
+    }
 }
 
 /// <summary>The writers of a gateway's outputs. They work beside the host, and their reports come back as inputs.</summary>

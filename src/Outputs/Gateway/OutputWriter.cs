@@ -1,6 +1,8 @@
 using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Outputs.Sorting;
+using Massif.Reb.Wire;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -16,6 +18,8 @@ internal sealed class OutputWriter : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly OutputDefinition _definition;
     private readonly RecordMaker[] _makers; // One formats a block while the other one's block is written.
+    private readonly TimeSorter? _sorter;
+    private readonly List<SortedEvent> _leaving = [];
     private readonly DestinationLink _link;
     private readonly Delivery _delivery;
     private readonly TimeProvider _time;
@@ -50,9 +54,10 @@ internal sealed class OutputWriter : IAsyncDisposable
     {
         (_definition, _time, _expiry, _logger, _report) = (definition, time, expiry, logger, report);
         _makers = [new(domain, settings.Format), new(domain, settings.Format)];
+        _sorter = TimeSorter.For(definition, progress);
         var context = new DestinationContext(definition.Name, directory, time, logger)
         {
-            IsResumed = progress.Position > progress.Start,
+            IsResumed = progress.Through > progress.Start,
             Tenant = definition.Tenant.IsDefault ? null : definition.Tenant.Name,
             Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
                 ? new(tenant.OutputNetworks)
@@ -93,7 +98,7 @@ internal sealed class OutputWriter : IAsyncDisposable
                 await after;
                 if (!_definition.Tenant.IsDefault) await _link.RetryAsync(() => { Directory.CreateDirectory(directory); });
                 await _delivery.StartAsync(_definition.Retries);
-                for (var block = 0; await WaitForItemsAsync(writing); block++)
+                for (var block = 0; _sorter?.HasWork == true || await WaitForItemsAsync(writing); block++)
                 {
                     var maker = _makers[block % 2];
                     maker.Clear();
@@ -101,7 +106,8 @@ internal sealed class OutputWriter : IAsyncDisposable
                     await writing;
                     position = Math.Max(position, Format(maker)); // What has come in the meantime.
                     AddLate(maker);
-                    writing = Task.Run(() => _delivery.WriteAsync(maker.Block, position)); // A destination may block its thread.
+                    var reached = _sorter?.Progress ?? new(position);
+                    writing = Task.Run(() => _delivery.WriteAsync(maker.Block, reached)); // A destination may block its thread.
                 }
             }
             finally
@@ -143,28 +149,38 @@ internal sealed class OutputWriter : IAsyncDisposable
     private ulong Format(RecordMaker maker)
     {
         var position = 0UL;
-        while (maker.Records.Count < Delivery.RecordsMax && maker.Bytes < BytesMax && _items.Reader.TryRead(out var item))
+        while (maker.Records.Count < Delivery.RecordsMax && maker.Bytes < BytesMax)
         {
-            Add(maker, item);
+            if (_sorter?.HasWork == true)
+            {
+                AddSorted(maker, _sorter);
+                continue;
+            }
+
+            if (!_items.Reader.TryRead(out var item)) break;
             position = item.Position;
+            if (HasExpired(item)) (_late, item) = ((_late.From == 0 ? position : _late.From, position), new(position, null, default));
+            else if (item.GapFrom > 0 || item.Head is { Kind: not OutputItemKind.Frontier }) AddLate(maker);
+            if (_sorter is null) Add(maker, item);
+            else _sorter.Offer(item);
         }
 
         return position;
     }
 
+    private bool HasExpired(in WriterItem item) => item.Head is { Kind: not OutputItemKind.Frontier } head && head.Time < Cutoff();
+
     private void Add(RecordMaker maker, in WriterItem item)
     {
-        var now = Now();
-        if (item.GapFrom == 0 && item.Head is null) return;
-        if (item.Head is { } late && late.Time < Cutoff())
-        {
-            _late = (_late.From == 0 ? item.Position : _late.From, item.Position);
-            return;
-        }
-
-        AddLate(maker);
         if (item.Head is { } head) maker.Add(head, item.Payload, item.Position);
-        else maker.Add(new OutputGap(item.GapFrom, item.Position, now));
+        else if (item.GapFrom > 0) maker.Add(new OutputGap(item.GapFrom, item.Position, Now()));
+    }
+
+    private void AddSorted(RecordMaker maker, TimeSorter sorter)
+    {
+        if (sorter.Step(_leaving) is { } item) Add(maker, item);
+        maker.Add(_leaving);
+        _leaving.Clear();
     }
 
     /// <summary>Adds one record for all neighbours that waited too long.</summary>

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Massif.Reb.Protocol;
 using Massif.Storage;
 
 namespace Massif.Outputs.Gateway;
@@ -7,7 +8,7 @@ namespace Massif.Outputs.Gateway;
 internal sealed class ProgressLog
 {
     private const int FileBytes = 256 * 1024;
-    private const byte Kind = 1, MarkKind = 2;
+    private const byte Kind = 1, MarkKind = 2, SortedKind = 3; // That of a sorted output ends with its cursor.
     private const int HeadBytes = 4 + 8 + 8 + 8 + 8 + 4 + 4 + 8;
 
     private readonly RecordLog _log;
@@ -22,6 +23,7 @@ internal sealed class ProgressLog
         _log.Scan((_, kind, body) =>
         {
             if (kind == MarkKind) _marks[body[0]] = body.ToArray();
+            else if (kind == SortedKind) _outputs[BinaryPrimitives.ReadUInt32LittleEndian(body)] = ReadSorted(body);
             else _outputs[BinaryPrimitives.ReadUInt32LittleEndian(body)] = Read(body);
         });
     }
@@ -30,7 +32,7 @@ internal sealed class ProgressLog
     public (ulong Life, OutputProgress Progress)? this[uint output] => _outputs.TryGetValue(output, out var known) ? known : null;
 
     /// <summary>Returns the outputs that stand after a position.</summary>
-    public uint[] After(ulong position) => [.. _outputs.Where(one => one.Value.Progress.Position > position).Select(one => one.Key)];
+    public uint[] After(ulong position) => [.. _outputs.Where(one => one.Value.Progress.Through > position).Select(one => one.Key)];
 
     /// <summary>Returns the mark of a replica; empty if there is none.</summary>
     public ReadOnlySpan<byte> MarkOf(byte replica) => _marks.TryGetValue(replica, out var record) ? record.AsSpan(1) : [];
@@ -50,7 +52,7 @@ internal sealed class ProgressLog
         {
             _log.Roll(log =>
             {
-                foreach (var (other, (itsLife, its)) in _outputs) log.Append(Kind, Write(other, itsLife, its));
+                foreach (var (other, (itsLife, its)) in _outputs) log.Append(KindOf(its), Write(other, itsLife, its));
                 foreach (var mark in _marks.Values) log.Append(MarkKind, mark);
             });
             while (_log.Files > 2 && _log.DropOldest())
@@ -63,8 +65,10 @@ internal sealed class ProgressLog
 
         foreach (var replica in _unwritten) _log.Append(MarkKind, _marks[replica]);
         _unwritten.Clear();
-        _log.Append(Kind, Write(output, life, progress));
+        _log.Append(KindOf(progress), Write(output, life, progress));
     }
+
+    private static byte KindOf(OutputProgress progress) => progress.Sorted is null ? Kind : SortedKind;
 
     private static byte[] Write(uint output, ulong life, OutputProgress progress)
     {
@@ -78,7 +82,13 @@ internal sealed class ProgressLog
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(40), progress.Revision);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(44), progress.Destination);
         progress.Mark.Span.CopyTo(bytes.AsSpan(HeadBytes));
-        return bytes;
+        return progress.Sorted is { } cursor ? [.. bytes, .. cursor.ToBytes()] : bytes;
+    }
+
+    private static (ulong Life, OutputProgress Progress) ReadSorted(ReadOnlySpan<byte> bytes)
+    {
+        var (life, progress) = Read(bytes[..^SortCursor.Length]);
+        return (life, progress with { Sorted = SortCursor.Read(bytes[^SortCursor.Length..]) });
     }
 
     private static (ulong Life, OutputProgress Progress) Read(ReadOnlySpan<byte> bytes) => (

@@ -6,6 +6,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Outputs.Formats;
+using Massif.Outputs.Sorting;
 using Massif.Reb.Wire;
 
 namespace Massif.Outputs.Gateway;
@@ -56,6 +57,22 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
                 var fault = NodeFault.FromJson(payload.Span);
                 Add(new(fault.Id), head.Time, fault, static (format, fault, to) => format.Write(to, fault));
                 break;
+        }
+    }
+
+    /// <summary>Adds the events of one step of a sorter.</summary>
+    public void Add(List<SortedEvent> step)
+    {
+        var number = Records.Count + 1;
+        foreach (var one in step)
+        {
+            var (key, head) = (one.Key, one.Batch.Head);
+            var id = new EventId(Domain.Nodes[key.Edge].Id, key.Incarnation, key.Seq, key.Index);
+            var cutoff = Lateness.CutoffOf(head.Time, head.DeadlineMilliseconds);
+            var view = one.Batch.Events[one.Number] with { Cutoff = cutoff, Placement = one.Placement };
+            var before = _bytes.WrittenCount;
+            format.Write(_bytes, view, id);
+            Records.Add(new(new(id) { Step = number }, view.EventTime, EndLine(before)));
         }
     }
 

@@ -19,13 +19,24 @@ public readonly record struct OutputKey(uint Number, uint Revision)
 /// <param name="Records">Records written since the output began, for people.</param>
 /// <param name="Refused">Records that the destination refused for good, for people.</param>
 /// <param name="Error">Why nothing is written at the moment; empty if nothing is wrong.</param>
-public sealed record OutputAck(OutputKey Output, ulong Life, ulong Position, ulong Records, ulong Refused, string Error);
+public sealed record OutputAck(OutputKey Output, ulong Life, ulong Position, ulong Records, ulong Refused, string Error)
+{
+    /// <summary>What a sorted output has written after the position; null for other outputs.</summary>
+    public SortCursor? Sorted { get; init; }
+
+    /// <summary>The position after which the gateway needs items. It is further on while events wait in a sorted output.</summary>
+    public ulong Consumed { get => Math.Max(field, Position); init; }
+}
 
 /// <summary>What a replica remembers of a gateway (F5).</summary>
 /// <param name="Output">The output.</param>
 /// <param name="Life">The highest life that it heard of; 0 for none.</param>
 /// <param name="Position">The position of that life; for none, the one before the begin of the output.</param>
-public sealed record OutputMemory(OutputKey Output, ulong Life, ulong Position);
+public sealed record OutputMemory(OutputKey Output, ulong Life, ulong Position)
+{
+    /// <inheritdoc cref="OutputAck.Sorted"/>
+    public SortCursor? Sorted { get; init; }
+}
 
 /// <summary>All outputs of a domain, as the replicas agreed on them.</summary>
 /// <param name="Keys">The number and revision of each output, and the position before its begin, in the order of the text.</param>
@@ -57,6 +68,7 @@ public static class OutputFrames
     private const int KeyLength = 8;
     private const int ListHeadLength = 8 + 4 + 8 + 2;
     private const ushort HasTenant = 0x8000; // In the number of outputs, which the tenant then follows.
+    private const uint IsSorted = 0x8000_0000; // In an acknowledgement's revision. The consumed position and a cursor precede the error.
 
     /// <summary>Returns an acknowledgement.</summary>
     public static byte[] Build(OutputAck ack)
@@ -64,12 +76,19 @@ public static class OutputFrames
         ArgumentNullException.ThrowIfNull(ack);
         var error = Encoding.UTF8.GetBytes(ack.Error).AsSpan();
         if (error.Length > MaxErrorBytes) error = error[..MaxErrorBytes];
-        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + error.Length, out var writer);
-        Write(ref writer, ack.Output);
+        var sortedLength = ack.Sorted is null ? 0 : sizeof(ulong) + SortCursor.Length;
+        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + sortedLength + error.Length, out var writer);
+        Write(ref writer, ack.Sorted is null ? ack.Output : ack.Output with { Revision = ack.Output.Revision | IsSorted });
         writer.UInt64(ack.Life);
         writer.UInt64(ack.Position);
         writer.UInt64(ack.Records);
         writer.UInt64(ack.Refused);
+        if (ack.Sorted is { } cursor)
+        {
+            writer.UInt64(ack.Consumed);
+            writer.Bytes(cursor.ToBytes());
+        }
+
         writer.Bytes(error);
         return frame;
     }
@@ -80,18 +99,24 @@ public static class OutputFrames
         var reader = new WireReader(body);
         var (key, life, position, records, refused) =
             (ReadKey(ref reader), reader.UInt64(), reader.UInt64(), reader.UInt64(), reader.UInt64());
+        var isSorted = (key.Revision & IsSorted) != 0;
+        var consumed = isSorted ? reader.UInt64() : 0;
+        var cursor = isSorted ? ReadCursor(ref reader) : null;
         if (!reader.Ok || reader.Rest.Length > MaxErrorBytes) return null;
-        return new(key, life, position, records, refused, Encoding.UTF8.GetString(reader.Rest));
+        key = key with { Revision = key.Revision & ~IsSorted };
+        return new(key, life, position, records, refused, Encoding.UTF8.GetString(reader.Rest)) { Consumed = consumed, Sorted = cursor };
     }
 
     /// <summary>Returns what a replica remembers.</summary>
     public static byte[] Build(OutputMemory memory)
     {
         ArgumentNullException.ThrowIfNull(memory);
-        var frame = ReplicaFrames.New(FrameType.OutputMemory, KeyLength + 16, out var writer);
+        var cursor = memory.Sorted?.ToBytes() ?? [];
+        var frame = ReplicaFrames.New(FrameType.OutputMemory, KeyLength + 16 + cursor.Length, out var writer);
         Write(ref writer, memory.Output);
         writer.UInt64(memory.Life);
         writer.UInt64(memory.Position);
+        writer.Bytes(cursor);
         return frame;
     }
 
@@ -100,6 +125,7 @@ public static class OutputFrames
     {
         var reader = new WireReader(body);
         var memory = new OutputMemory(ReadKey(ref reader), reader.UInt64(), reader.UInt64());
+        if (!reader.Rest.IsEmpty) memory = memory with { Sorted = ReadCursor(ref reader) };
         return reader.OkAndEmpty ? memory : null;
     }
 
@@ -219,6 +245,9 @@ public static class OutputFrames
         writer.UInt32(output.Number);
         writer.UInt32(output.Revision);
     }
+
+    private static SortCursor? ReadCursor(ref WireReader reader) =>
+        reader.Bytes(SortCursor.Length) is { IsEmpty: false } bytes ? SortCursor.Read(bytes) : null;
 
     private static OutputKey ReadKey(ref WireReader reader) => new(reader.UInt32(), reader.UInt32());
 }

@@ -24,6 +24,9 @@ public enum OutputItemKind : byte
 
     /// <summary>A change of an incident, in its binary form. Only from feature level 3 on.</summary>
     Incident = 6,
+
+    /// <summary>Only the agreed time, which releases the events that wait in a sorted output. Only from feature level 4 on.</summary>
+    Frontier = 7,
 }
 
 /// <summary>The head of an item, on which replicas agree. Its SHA-256 is the digest of the item (F2).</summary>

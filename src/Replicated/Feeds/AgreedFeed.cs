@@ -27,7 +27,8 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     private const int BytesPerRecord = 256 * 1024;
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
-        .With<FeedState>("next events time text signed number_next restart_epoch restart_position outputs cut link")
+        .With<FeedState>("next events time text signed number_next restart_epoch restart_position outputs cut link frontiers")
+        .With<FrontierTimer>("tenant wait until due")
         .With<NumberedOutput>("name number revision start");
 
     private readonly List<FeedEntry> _cut = []; // Of the cut under way.
@@ -119,11 +120,17 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     public override bool IsStoredWhenEmpty => true;
 
     /// <inheritdoc />
+    public long? Deadline => _state.Frontiers?.Min(timer => timer.Due);
+
+    /// <inheritdoc />
     public void BeginCut(long time)
     {
         _state.Time = time;
         (_state.RestartEpoch, _state.RestartPosition) = LastRestart;
     }
+
+    /// <inheritdoc />
+    public void ResetTime(TimeReset reset) => _state.Frontiers?.ForEach(timer => timer.Start(_state.Time));
 
     /// <inheritdoc />
     /// <remarks>The entry then has the length 1, which makes the stored payload unreadable for archives and gateways too.</remarks>
@@ -142,6 +149,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
         payload = BatchFormats.At(FeatureLevel).Readable(payload, header.UnpackedLength);
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
+        FrontierOf(head.Tenant)?.Start(_state.Time);
         if (Ledger is null) return;
         var batches = PreparedOf(head.Tenant) ?? Prepared!;
         var prepared = batches.Order(header, payload);
@@ -193,6 +201,20 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     {
         var named = Number(outputs, Outputs, _state.Outputs);
         (_state.Signed, _state.Text, _state.Outputs, Outputs) = (version, outputs.Text, named, outputs);
+        PlanFrontiers(0, outputs);
+    }
+
+    /// <summary>Starts or ends the frontier entries of a tenant whose outputs have changed.</summary>
+    internal void PlanFrontiers(ushort tenant, OutputList outputs)
+    {
+        var timers = _state.Frontiers?.FindAll(timer => timer.Tenant != tenant) ?? [];
+        if (outputs.Outputs.Max(output => output.OrderWait) is { } wait)
+        {
+            timers.Add(new() { Tenant = tenant, Wait = wait.Ticks * TimeSpan.NanosecondsPerTick, Due = FrontierOf(tenant)?.Due });
+            timers[^1].Start(_state.Time); // An output may begin with earlier entries.
+        }
+
+        _state.Frontiers = timers.Count == 0 ? null : timers;
     }
 
     /// <summary>Returns the numbers for the next outputs of a tenant, given its present ones and their numbers.</summary>
@@ -221,6 +243,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     /// <inheritdoc />
     public void EndCut()
     {
+        if (Deadline <= _state.Time) AddFrontiers();
         for (var at = 0; at < _cut.Count;)
         {
             var (count, bytes) = (0, 0L);
@@ -269,6 +292,15 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
 
     private ushort TenantOf(in BatchHeader header) => Domain?.TenantOf(header) ?? 0;
 
+    private FrontierTimer? FrontierOf(ushort tenant) => _state.Frontiers?.Find(timer => timer.Tenant == tenant);
+
+    private void AddFrontiers()
+    {
+        var head = new OutputItemHead(OutputItemKind.Frontier, _state.Time, default, 0, 0, Digest.Of([]));
+        foreach (var timer in _state.Frontiers!)
+            if (timer.Fire(_state.Time)) _cut.Add(new(head with { Tenant = timer.Tenant }, 0, default));
+    }
+
     private void Add(OutputItemKind kind, byte[] data, DomainTenant? tenant) =>
         _cut.Add(new(new(kind, _state.Time, default, 0, data.Length, Digest.Of(data)) { Tenant = tenant?.Number ?? 0 }, 0, data));
 }
@@ -305,4 +337,7 @@ internal sealed class FeedState
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Link { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<FrontierTimer>? Frontiers { get; set; } // One for each tenant with a sorted output.
 }

@@ -15,7 +15,7 @@ namespace Massif.Replicated.Feeds;
 public readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnlyMemory<byte> Data)
 {
     /// <summary>Returns whether a reader of this content has to look at it.</summary>
-    public bool IsFor(OutputContent content) => content == Head.Kind switch
+    public bool IsFor(OutputContent content) => Head.Kind != OutputItemKind.Frontier && content == Head.Kind switch
     {
         OutputItemKind.Alarm => OutputContent.Alarms,
         OutputItemKind.Decision => OutputContent.Changes,

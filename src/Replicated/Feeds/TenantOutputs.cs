@@ -37,6 +37,7 @@ internal sealed class TenantOutputs(DomainDescription domain, AgreedFeed feed, W
     {
         _state = new(outputs.Text, version, feed.Number(outputs, Outputs, _state.Outputs));
         Outputs = outputs;
+        feed.PlanFrontiers(domain.Tenant.Number, outputs);
     }
 
     /// <summary>Charges the worst case of the conditions, which the cores evaluate for each event while they forward it.</summary>

@@ -59,6 +59,21 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public void A_sorted_output_keeps_the_frontier_entries_from_before_an_erasure()
+    {
+        Define(Siem.Replace("to:", "order: time, to:", StringComparison.Ordinal));
+        Order(1, others: 0);
+        _feed.BeginCut(_feed.Deadline!.Value);
+        _feed.EndCut();
+        var erased = Redactions.Empty.With([new(1, "", []) { AgreedAt = _feed.Head, Leaf = 1 }]);
+        _outputs.Entries.ReadRedactions = () => erased;
+        var before = DigestsOf(Session);
+        Assert.NotEqual(default, before[1]);
+        Assert.Null(Purge(NewCopy()));
+        Assert.Equal(before, DigestsOf(Session));
+    }
+
+    [Fact]
     public void What_was_skipped_is_a_gap_for_a_later_output()
     {
         Order(3);

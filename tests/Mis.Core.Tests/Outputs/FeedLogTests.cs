@@ -113,7 +113,7 @@ public sealed class FeedLogTests
 
         var restored = new GatewayMemory();
         restored.Restore(new FeedLog(_disk, 3 * 1024 * 1024, restored.ToBytes).Remembered.Span);
-        Assert.Equal((7UL, 42UL), restored[3]);
+        Assert.Equal((7UL, 42UL, null), restored[3]);
     }
 
     private FeedLog Open() => new(_disk, 64 * 1024 * 1024, () => default);

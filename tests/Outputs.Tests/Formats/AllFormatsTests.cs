@@ -60,6 +60,22 @@ public sealed class AllFormatsTests
     }
 
     [Theory]
+    [InlineData("ecs", EventPlacement.Late, "\"massif.order\":\"late\"")]
+    [InlineData("ocsf", EventPlacement.Early, "\"massif.order\":\"early\"")]
+    [InlineData("otel", EventPlacement.Late, "\"massif.order\",\"value\":{\"stringValue\":\"late\"")]
+    [InlineData("cef", EventPlacement.Early, " cs3=early cs3Label=massifOrder ")]
+    [InlineData("leef", EventPlacement.Late, "\tmassifOrder=late\t")]
+    public void Only_an_event_out_of_time_order_has_that_mark(string name, EventPlacement placement, string mark)
+    {
+        Assert.True(BatchReader.TryOpen(Samples.Batch("<13>Nov 20 12:00:01 h app: one"), out var batch, out _));
+        var (format, inOrder, marked) = (Create(name), new ArrayBufferWriter<byte>(), new ArrayBufferWriter<byte>());
+        format.Write(marked, batch[0] with { Placement = placement }, new("edge1", 7, 1, 0));
+        format.Write(inOrder, batch[0], new("edge1", 7, 1, 0));
+        Assert.DoesNotContain("order", Encoding.UTF8.GetString(inOrder.WrittenSpan), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains(mark, Encoding.UTF8.GetString(marked.WrittenSpan), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [MemberData(nameof(Names))]
     public void Alarms_changes_faults_and_gaps_have_ids_and_say_what_happened(string name)
     {

@@ -35,13 +35,13 @@ public sealed class DeliveryTests : IDisposable
     public async Task One_rejected_record_on_a_quiet_feed_neither_stalls_nor_delays_the_output()
     {
         var delivery = await StartAsync();
-        await delivery.WriteAsync(Block(1, "bad"), 1).WaitAsync(Wait.Hang); // The clock stands still, so a pause would never end.
+        await delivery.WriteAsync(Block(1, "bad"), new(1)).WaitAsync(Wait.Hang); // The clock stands still, so a pause would never end.
         await delivery.ContinueAsync();
         Assert.Equal((1UL, 1UL, ""), (_progress.Position, _progress.Refused, _error));
         Assert.Equal(["bad"], Rejected);
 
         delivery = await StartAsync();
-        await delivery.WriteAsync(Block(2, "good"), 2).WaitAsync(Wait.Hang);
+        await delivery.WriteAsync(Block(2, "good"), new(2)).WaitAsync(Wait.Hang);
         Assert.Equal((2UL, 1UL, 1UL, ""), (_progress.Position, _progress.Records, _progress.Refused, _error));
         Assert.Equal(["bad"], Rejected);
         Assert.Null(delivery.Pause);
@@ -52,7 +52,7 @@ public sealed class DeliveryTests : IDisposable
     {
         _isBroken = true;
         var delivery = await StartAsync();
-        for (var seq = 1UL; seq <= 3; seq++) await PassAsync(delivery.WriteAsync(Block(seq, $"{seq}"), seq));
+        for (var seq = 1UL; seq <= 3; seq++) await PassAsync(delivery.WriteAsync(Block(seq, $"{seq}"), new(seq)));
         Assert.EndsWith("wrong setting", _error, StringComparison.Ordinal);
         Assert.Equal(0UL, _progress.Refused);
         Assert.Empty(Rejected);
@@ -61,7 +61,7 @@ public sealed class DeliveryTests : IDisposable
 
         delivery = await StartAsync();
         _isBroken = false;
-        await PassAsync(delivery.WriteAsync([.. Block(3, "3"), .. Block(4, "4")], 4)); // The last position was not saved.
+        await PassAsync(delivery.WriteAsync([.. Block(3, "3"), .. Block(4, "4")], new(4))); // The last position was not saved.
         Assert.Equal(["1", "2", "3", "4"], _taken);
         Assert.Equal((4UL, 0UL, ""), (_progress.Records, _progress.Refused, _error));
         Assert.Empty(Directory.GetFiles(_folder));
@@ -72,7 +72,7 @@ public sealed class DeliveryTests : IDisposable
     {
         _isBroken = true;
         var delivery = await StartAsync();
-        await delivery.WriteAsync(Block(1, "bad", "a", "b"), 1);
+        await delivery.WriteAsync(Block(1, "bad", "a", "b"), new(1));
         _isBroken = false;
         for (var i = 0; i < 2; i++) await delivery.ContinueAsync();
         Assert.Equal(["a", "b"], _taken.Order());
@@ -84,8 +84,8 @@ public sealed class DeliveryTests : IDisposable
     public async Task A_run_of_invalid_records_does_not_block_a_valid_one()
     {
         var delivery = await StartAsync();
-        await delivery.WriteAsync(Block(1, "bad1", "bad2"), 1);
-        await PassAsync(delivery.WriteAsync(Block(2, "good"), 2));
+        await delivery.WriteAsync(Block(1, "bad1", "bad2"), new(1));
+        await PassAsync(delivery.WriteAsync(Block(2, "good"), new(2)));
         Assert.Equal(["good"], _taken);
         Assert.Equal(["bad1", "bad2"], Rejected);
         Assert.Equal((2UL, ""), (_progress.Refused, _error));
@@ -97,8 +97,8 @@ public sealed class DeliveryTests : IDisposable
         _isBroken = true;
         var delivery = await StartAsync();
         var large = new string('x', HeldRecords.BytesMax / 2);
-        await delivery.WriteAsync(Block(1, large, large), 1);
-        var write = delivery.WriteAsync(Block(2, "next"), 2);
+        await delivery.WriteAsync(Block(1, large, large), new(1));
+        var write = delivery.WriteAsync(Block(2, "next"), new(2));
         await Wait.UntilAsync(() =>
         {
             _time.Advance(TimeSpan.FromSeconds(10));
@@ -113,7 +113,7 @@ public sealed class DeliveryTests : IDisposable
     [Fact]
     public async Task A_retry_by_an_operator_ends_a_stall()
     {
-        await (await StartAsync()).WriteAsync(Block(1, "bad1", "bad2"), 1);
+        await (await StartAsync()).WriteAsync(Block(1, "bad1", "bad2"), new(1));
         Assert.NotEqual("", _error);
         var delivery = await StartAsync(retries: 1);
         Assert.Equal(["bad1", "bad2"], Rejected);
@@ -130,7 +130,7 @@ public sealed class DeliveryTests : IDisposable
         }
 
         _isBroken = true;
-        await (await StartAsync()).WriteAsync(Block(1, "bad", "good"), 1);
+        await (await StartAsync()).WriteAsync(Block(1, "bad", "good"), new(1));
         _isBroken = false;
         var delivery = await StartAsync(retries: 1);
         Assert.Equal(["good"], _taken);
@@ -141,7 +141,7 @@ public sealed class DeliveryTests : IDisposable
     [Fact]
     public async Task A_held_event_keeps_its_edge_for_routing()
     {
-        await (await StartAsync()).WriteAsync(Block(1, "bad"), 1);
+        await (await StartAsync()).WriteAsync(Block(1, "bad"), new(1));
         var held = new HeldRecords(_folder, "siem");
         held.Load();
         Assert.Equal("edge1", Assert.Single(held.All).Record.Id.Edge);

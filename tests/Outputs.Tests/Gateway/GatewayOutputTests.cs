@@ -33,7 +33,7 @@ public sealed class GatewayOutputTests
         output.Begin(life: 1, OutputProgress.Behind(5), run: 1);
         for (var second = 1; second < 60; second++) output.Advance(new(second * 1_000_000_000L));
         Assert.Empty(sent.Frames);
-        output.OnStored(5);
+        output.OnStored(OutputProgress.Behind(5));
         output.Advance(new(60_000_000_000));
         Assert.NotEmpty(sent.Frames);
     }

@@ -53,6 +53,18 @@ public sealed class GatewayRollbackTests
     }
 
     [Fact]
+    public void A_sorted_output_reads_anew_what_it_had_sorted_after_the_rollback()
+    {
+        var sorted = OutputProgress.Behind(30) with { Revision = 1, Sorted = new(90, new(17, 4, 7, 2, 1)) };
+        new ProgressLog(_disk).Append(1, 1, sorted);
+        _host = Start();
+        for (ushort core = 0; core < 3; core++) Take(core, FrameType.FeedRollback, 40);
+        _host = Start();
+        List();
+        Assert.Equal((30UL, sorted.Sorted.Value with { Through = 40 }), (_recorder.Progress!.Position, _recorder.Progress.Sorted));
+    }
+
+    [Fact]
     public void A_writer_learns_where_its_output_was_added()
     {
         List(start: 70);

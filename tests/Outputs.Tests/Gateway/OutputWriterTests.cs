@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Outputs.Gateway;
+using Massif.Outputs.Tests.Sorting;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -94,22 +95,56 @@ public sealed class OutputWriterTests : IDisposable
         Assert.Contains("within its time", await File.ReadAllTextAsync(Path), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("none")]
+    [InlineData("zstd")]
+    public async Task A_sorted_file_is_the_same_after_a_restart_from_any_block_even_without_its_mark(string compress)
+    {
+        const int Batches = 10, PerBatch = 2_000;
+        var feed = new SampleFeed((DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100);
+        for (var i = 0; i < Batches; i++) feed.Batch(2_000, (ushort)(i % 2), Enumerable.Range(0, PerBatch).Select(time => (long)time));
+        feed.Batch(2_100, edge: 0, -500).Frontier(5_000);
+
+        var reports = await RunAsync(OutputProgress.Behind(0));
+        var expected = await File.ReadAllBytesAsync(Path);
+        Assert.Equal((Batches * PerBatch) + 1UL, reports[^1].Records);
+        var midway = reports.Last(progress => progress.Position < Batches);
+        Assert.InRange(midway.Records, (ulong)Delivery.RecordsMax, reports[^1].Records - 1);
+        foreach (var from in (OutputProgress[])[midway, midway with { Mark = default }])
+        {
+            await RunAsync(from);
+            Assert.True(expected.AsSpan().SequenceEqual(File.ReadAllBytes(Path)));
+        }
+
+        const string Late = "\"massif.order\":\"late\"";
+        if (compress == "none") Assert.Single(File.ReadLines(Path), line => line.Contains(Late, StringComparison.Ordinal));
+
+        async Task<List<OutputProgress>> RunAsync(OutputProgress from)
+        {
+            await using var writer = Start("order: time", from: from, to: $"compress: {compress}");
+            foreach (var item in feed.Items.Skip((int)from.Position)) writer.Write(item);
+            List<OutputProgress> written = [Written()];
+            while (written[^1].Position < feed.Items[^1].Position) written.Add(Written());
+            return written;
+        }
+    }
+
     private OutputProgress Written()
     {
         while (true)
             if (_reports.Take().Progress is { } progress) return progress;
     }
 
-    private OutputWriter Start(string setting, Task? after = null, TimeProvider? time = null)
+    private OutputWriter Start(string setting, Task? after = null, TimeProvider? time = null, OutputProgress? from = null, string to = "")
     {
         var errors = new ConfigErrors();
         var text = $"outputs:\n  - name: siem\n    gateway: gateway1\n    {setting}\n    to:\n      kind: file\n      path: {Path}\n";
-        var outputs = OutputList.Parse("outputs", text, errors);
+        var outputs = OutputList.Parse("outputs", $"{text}      {to}\n", errors);
         Assert.Empty(errors.Items);
         var definition = outputs!.Outputs[0];
         return new(
-            after ?? Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, error) =>
+            after ?? Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), from ?? OutputProgress.Behind(0),
+            _folder, time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, error) =>
             {
                 _reports.Add((progress, error));
                 return ValueTask.CompletedTask;

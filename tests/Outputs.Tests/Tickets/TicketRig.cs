@@ -128,7 +128,7 @@ internal sealed class TicketRig : IAsyncDisposable
         var link = new DestinationLink(OutputSettings.Of(Output).Options, context, default, error => throw new IOException(error), default);
         var delivery = new Delivery(link, context, progress, Report, default);
         await delivery.StartAsync(retries);
-        await delivery.WriteAsync(records, 1);
+        await delivery.WriteAsync(records, new(1));
         while (delivery.Pause is { } pause)
         {
             _time.Advance(pause);

@@ -14,7 +14,7 @@ internal static class RecordFields
         "event.id", "event.kind", "event.severity", "observer.version", "massif.pipeline_tags", "massif.summary", "rule.version",
         "rule.description", "threat.framework", "threat.technique.id", "threat.technique.subtechnique.id", "massif.alarm.id",
         "massif.alarm.revision", "massif.alarm.severity", "massif.alarm.count", "massif.alarm.edges", "massif.change.kind",
-        "massif.fault.node", "massif.fault.kind", "massif.fault.reported_by", "massif.fault.proved", "rule.author",
+        "massif.fault.node", "massif.fault.kind", "massif.fault.reported_by", "massif.fault.proved", "rule.author", OrderMark.Name,
     ];
 
     /// <summary>Returns the fields of an alarm, including those of its key.</summary>

@@ -57,6 +57,7 @@ internal sealed class TemplateField
                 "event.kind" => new("event"u8),
                 "observer.version" => new(Version),
                 "massif.pipeline_tags" when view.HasTags => new(view.Tags),
+                OrderMark.Name when view.Placement != EventPlacement.InOrder => new(OrderMark.Of(view)),
                 "massif.summary" when view.Has(EventField.Message) => new(view.Text(EventField.Message)),
                 _ => default,
             };

@@ -38,6 +38,9 @@ internal sealed class OutputChecker(DomainWorld world)
     /// <summary>Gets or sets whether an output may leave out what too few cores have.</summary>
     public bool AllowsGaps { get; set; } = true;
 
+    /// <summary>The checks of outputs that sort by time.</summary>
+    public SortedChecker Sorted { get; } = new(world);
+
     /// <summary>Gets the entries of the feed so far, in their order.</summary>
     public IEnumerable<FeedEntry> Feed => _feed.OrderBy(entry => entry.Key).Select(entry => entry.Value);
 
@@ -110,6 +113,7 @@ internal sealed class OutputChecker(DomainWorld world)
         for (; output.Next <= item.Position; output.Next++)
             output.Became[output.Next] = item.GapFrom > 0 ? Became.Gap : item.Head is null ? Became.Nothing : Became.Record;
         output.Newest = Math.Max(output.Newest, item.Position);
+        Sorted.HandedOn(number, item);
     }
 
     /// <summary>
@@ -125,6 +129,7 @@ internal sealed class OutputChecker(DomainWorld world)
     public void StateLost()
     {
         foreach (var output in _outputs.Values) output.Acked = 0;
+        Sorted.StateLost();
     }
 
     /// <summary>Returns what is not yet delivered and acknowledged everywhere; null if everything is.</summary>
@@ -141,10 +146,10 @@ internal sealed class OutputChecker(DomainWorld world)
 
             foreach (var session in core.Host.Replica.Outputs.Sessions)
             {
-                if (session.Sender.Acked == head) continue;
+                if (session.Memory.Position == head) continue;
                 var output = world.Gateway?.Host?.Outputs.FirstOrDefault(output => output.Key.Number == session.Key.Number);
                 var written = output?.Progress.Position;
-                return $"{core.Name} knows that {session.Sender.Acked} of {head} are written of {session.Definition.Name}, "
+                return $"{core.Name} knows that {session.Memory.Position} of {head} are written of {session.Definition.Name}, "
                     + $"and the gateway has written {written}";
             }
         }
@@ -166,6 +171,12 @@ internal sealed class OutputChecker(DomainWorld world)
         foreach (var (number, output) in _outputs)
         {
             if (!_names.Contains(output.Definition!.Name)) continue; // It was removed before its writer was ready.
+            if (output.Definition.OrderWait is not null)
+            {
+                Sorted.CheckEnd(number);
+                continue;
+            }
+
             var written = world.Gateway!.Writers.Written(number).CountBy(position => position).ToDictionary();
             for (var position = _defined[(int)number - 1].Start + 1; position <= output.Newest; position++)
             {
@@ -215,7 +226,7 @@ internal sealed class OutputChecker(DomainWorld world)
 
     /// <summary>An output gets the first revision of an alarm; none here asks for more.</summary>
     private static bool IsFor(OutputDefinition definition, in FeedEntry entry) =>
-        ContentOf(entry.Head.Kind) == definition.Content
+        entry.Head.Kind != OutputItemKind.Frontier && ContentOf(entry.Head.Kind) == definition.Content
         && (entry.Head.Kind != OutputItemKind.Alarm || Alarm.Read(entry.Data.Span).Revision == 1);
 
     private static OutputContent ContentOf(OutputItemKind kind) => kind switch
@@ -231,6 +242,7 @@ internal sealed class OutputChecker(DomainWorld world)
     private bool IsRight(OutputDefinition definition, in WriterItem item)
     {
         if (!_feed.TryGetValue(item.Position, out var entry)) return false;
+        if (entry.Head.Kind == OutputItemKind.Frontier && definition.OrderWait is not null) return item.Head == entry.Head;
         if (!IsFor(definition, entry)) return item.Head is null;
         var isWhole = item.Head == entry.Head && Digest.Of(item.Payload.Span) == entry.Head.PayloadHash;
         return definition.Where is null ? isWhole : IsSelection(entry.Head, item, isWhole);

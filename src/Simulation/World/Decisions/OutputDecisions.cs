@@ -19,6 +19,9 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
     /// <summary>Gets or sets whether the first output has a condition, which needs lines.</summary>
     public bool BeginsFiltered { get; set; }
 
+    /// <summary>Whether the first output, and most other outputs of events, sort by time.</summary>
+    public bool SortsEvents { get; set; }
+
     /// <summary>Returns the text that was signed at a time.</summary>
     public string TextOf(DateTimeOffset signed) => _texts[signed];
 
@@ -76,7 +79,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
         switch (prng.Below(5))
         {
             case 0: _outputs[at] = _outputs[at] with { IsPaused = !_outputs[at].IsPaused }; break;
-            case 1 when _outputs[at].Content == "events" && world.Plan.HasLines && !world.Plan.Has(FaultKinds.LoseState):
+            case 1 when _outputs[at] is { Content: "events", WaitMs: 0 } && world.Plan.HasLines && !world.Plan.Has(FaultKinds.LoseState):
                 // A gateway without its state would leave out what its destination has by the earlier condition.
                 _outputs[at] = _outputs[at] with { Where = _outputs[at].Where.Length > 0 ? "" : OutputChecker.Condition };
                 break;
@@ -88,8 +91,11 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
         return true;
     }
 
-    private void Add(string where, string content, bool fromBeginning) =>
-        _outputs.Add(new(++_added, content, where, fromBeginning, IsPaused: false));
+    private void Add(string where, string content, bool fromBeginning)
+    {
+        var sorts = SortsEvents && content == "events" && (_added == 0 || prng.Chance(70));
+        _outputs.Add(new(++_added, content, where, fromBeginning, IsPaused: false) { WaitMs = sorts ? 100 + prng.Below(1_500) : 0 });
+    }
 
     private string Text()
     {
@@ -102,6 +108,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
             text.AppendLine(CultureInfo.InvariantCulture, $"    send: {output.Content}");
             if (output.Where.Length > 0) text.AppendLine(CultureInfo.InvariantCulture, $"    where: {output.Where}");
             text.AppendLine(output.FromBeginning ? "    from: beginning" : "    from: now");
+            if (output.WaitMs > 0) text.AppendLine(CultureInfo.InvariantCulture, $"    order: time\n    wait: {output.WaitMs}ms");
             if (output.IsPaused) text.AppendLine("    paused: true");
             text.AppendLine(CultureInfo.InvariantCulture, $"    wait_max: {output.WaitDays}d");
             text.AppendLine("    to:").AppendLine("      kind: simulated");
@@ -113,5 +120,8 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
     private sealed record Choice(int Number, string Content, string Where, bool FromBeginning, bool IsPaused)
     {
         public int WaitDays { get; init; } = 30;
+
+        /// <summary>How long its events wait; 0 if it does not sort.</summary>
+        public int WaitMs { get; init; }
     }
 }

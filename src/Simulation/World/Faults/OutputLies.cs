@@ -31,6 +31,7 @@ internal sealed class OutputLies(DomainWorld world, ILinks links, Prng prng)
                 {
                     Life = memory.Life + (ulong)prng.Below(3),
                     Position = prng.OneIn(3) ? ulong.MaxValue : memory.Position + (ulong)prng.Below(PositionsMax),
+                    Sorted = memory.Sorted is null ? null : new(ulong.MaxValue, new(prng.Chance(50) ? long.MaxValue : 0)),
                 }));
             default: return links.TrySend(to, frame);
         }

@@ -22,7 +22,7 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
     public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
     {
         world.Outputs.Opened(output, definition, progress.Position);
-        _writers[output] = new(output, run, progress);
+        _writers[output] = new(output, run, progress) { Sorted = world.Outputs.Sorted.Open(output, definition, progress) };
         PlanWrite(run);
     }
 
@@ -42,7 +42,7 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
     /// </remarks>
     public void Close(uint output)
     {
-        if (!_writers.Remove(output, out var writer) || writer.Items.Count == 0 || world.HasHealed || !_prng.OneIn(2)) return;
+        if (!_writers.Remove(output, out var writer) || !writer.HasWork || world.HasHealed || !_prng.OneIn(2)) return;
         WriteBlock(writer);
         if (world.Plan.Has(FaultKinds.Crash)) _doomed.Add(output);
     }
@@ -53,14 +53,30 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
     /// <summary>A writer has had the time that it needs for its next block.</summary>
     public void WriteDue(int run)
     {
-        if (_writers.Values.FirstOrDefault(one => one.Run == run) is not { } writer || writer.Items.Count == 0) return;
+        if (_writers.Values.FirstOrDefault(one => one.Run == run) is not { HasWork: true } writer) return;
         WriteBlock(writer);
-        if (writer.Items.Count > 0) PlanWrite(run);
+        if (writer.HasWork) PlanWrite(run);
+    }
+
+    /// <summary>Returns the mark of a destination with some records.</summary>
+    public static byte[] MarkOf(int records)
+    {
+        var mark = new byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32LittleEndian(mark, records);
+        return mark;
     }
 
     /// <summary>Writes the next items, or fails.</summary>
     private void WriteBlock(Writer writer)
     {
+        if (writer.Sorted is { } sorted)
+        {
+            var progress = sorted.Write(writer.Items, writer.Progress, fails: !world.HasHealed && _prng.OneIn(5), _prng);
+            writer.Progress = progress ?? writer.Progress;
+            gateway.Report(new(writer.Output, writer.Run, progress, progress is null ? "the destination does not answer" : ""));
+            return;
+        }
+
         var file = FileOf(writer.Output);
         var length = writer.Progress.Mark.IsEmpty ? file.Count : BinaryPrimitives.ReadInt32LittleEndian(writer.Progress.Mark.Span);
         file.RemoveRange(length, file.Count - length);
@@ -82,16 +98,9 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
         {
             Position = block[^1].Position,
             Records = writer.Progress.Records + (ulong)records.Count,
-            Mark = records.Count > 0 ? MarkOf(file) : writer.Progress.Mark,
+            Mark = records.Count > 0 ? MarkOf(file.Count) : writer.Progress.Mark,
         };
         gateway.Report(new(writer.Output, writer.Run, writer.Progress, ""));
-    }
-
-    private static byte[] MarkOf(List<ulong> file)
-    {
-        var mark = new byte[sizeof(int)];
-        BinaryPrimitives.WriteInt32LittleEndian(mark, file.Count);
-        return mark;
     }
 
     private List<ulong> FileOf(uint output)
@@ -115,5 +124,9 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
         public OutputProgress Progress { get; set; } = progress;
 
         public Queue<WriterItem> Items { get; } = [];
+
+        public SortedWriter? Sorted { get; init; }
+
+        public bool HasWork => Items.Count > 0 || Sorted?.HasWork == true;
     }
 }

@@ -1,0 +1,39 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli.Tests;
+
+public sealed class SortedOutputTests
+{
+    [Theory]
+    [InlineData(null, 2_000)]
+    [InlineData("250ms", 250)]
+    public void The_wait_has_a_default(string? wait, int milliseconds)
+    {
+        var text = wait is null ? Add(("order", "time")) : Add(("order", "time"), ("wait", wait));
+        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), OutputEdit.Check("outputs", text, new())!.Outputs[0].OrderWait);
+    }
+
+    [Fact]
+    public void Time_order_requires_an_upgrade() =>
+        Assert.Matches("^--order.*requires feature level 4; run: massif domain upgrade", ErrorOf(FeatureLevels.Level3, ("order", "time")));
+
+    [Fact]
+    public void A_mistake_names_its_option()
+    {
+        Assert.Matches("^--wait.*only if the order is time", ErrorOf(FeatureLevels.Newest, ("wait", "2s")));
+        Assert.Matches("^--wait.*100ms to 30s", ErrorOf(FeatureLevels.Newest, ("order", "time"), ("wait", "1m")));
+        Assert.Matches("^--order.*only events are sorted", ErrorOf(FeatureLevels.Newest, ("order", "time"), ("send", "alarms")));
+    }
+
+    private static string Add(params (string, string)[] settings) =>
+        OutputEdit.Add(OutputList.Empty, [("name", "siem"), ("gateway", "gateway1"), .. settings], "file", ["path=/a"]);
+
+    private static string ErrorOf(int level, params (string, string)[] settings)
+    {
+        var errors = new ConfigErrors();
+        Assert.Null(OutputEdit.Check("outputs", Add(settings), errors, level));
+        return OutputEdit.InOptions(Assert.Single(errors.Items)).ReplaceLineEndings(" ");
+    }
+}
