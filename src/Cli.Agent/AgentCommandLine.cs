@@ -24,8 +24,8 @@ internal static class AgentCommandLine
             return ExitCodes.Usage;
         }
 
-        return await CommandRunner.InvokeAsync(
-            CommandRunner.Parse(root, arguments), arguments, new(), static (parse, streams, cancel) => parse.InvokeAsync(streams, cancel));
+        return await CommandInvoker.InvokeAsync(
+            CommandInvoker.Parse(root, arguments), arguments, new(), static (parse, streams, cancel) => parse.InvokeAsync(streams, cancel));
     }
 
     private static RootCommand Create()
@@ -46,7 +46,7 @@ internal static class AgentCommandLine
             CompletionCommand.Create(),
         };
         root.WithExamples("massif agent join TOKEN --install", "massif check-config /etc/massif/agent.yaml");
-        return CommandRunner.AddHelp(root);
+        return CommandInvoker.AddHelp(root);
     }
 
     /// <summary>Returns an error if the first words name a command that this program lacks; otherwise null.</summary>

@@ -21,7 +21,7 @@ internal static class CommandLine
             "massif help search  # show the options and examples of a command",
             "massif help --all  # list all commands, the exit codes, and the environment variables");
         root.SetShortList(TopLevelCommands.Common);
-        return CommandRunner.AddHelp(root);
+        return CommandInvoker.AddHelp(root);
     }
 
     /// <summary>Runs one command line and returns the exit code.</summary>
@@ -36,8 +36,8 @@ internal static class CommandLine
     /// <param name="streams">Standard input, output and error.</param>
     /// <param name="root">A result of <see cref="Create"/> to use again; null to create the commands.</param>
     public static async Task<int> RunAsync(string[] arguments, CommandStreams streams, RootCommand? root = null) =>
-        await CommandRunner.InvokeAsync(
-            ParseAlone(arguments) ?? CommandRunner.Parse(root ?? Create(), arguments), arguments, streams, Habits.InvokeAsync);
+        await CommandInvoker.InvokeAsync(
+            ParseAlone(arguments) ?? CommandInvoker.Parse(root ?? Create(), arguments), arguments, streams, Habits.InvokeAsync);
 
     /// <summary>Runs the arguments of a <see cref="CompanionProgram"/> with its own variant of a top-level command.</summary>
     public static Task<int> RunCompanionAsync(Command command, string[] arguments, TextWriter output, TextWriter error)
@@ -46,8 +46,8 @@ internal static class CommandLine
         root.Subcommands.Remove(root.Subcommands.Single(other => other.Name == command.Name));
         root.Add(command);
         string[] line = [command.Name, .. arguments];
-        return CommandRunner.InvokeAsync(
-            CommandRunner.Parse(root, line), line, new() { Output = output, Error = error }, Habits.InvokeAsync);
+        return CommandInvoker.InvokeAsync(
+            CommandInvoker.Parse(root, line), line, new() { Output = output, Error = error }, Habits.InvokeAsync);
     }
 
     /// <summary>Parses a valid command line with only the command that it names; returns null for any other, and for help.</summary>
@@ -64,7 +64,7 @@ internal static class CommandLine
         if (command is null) return null;
         var root = new RootCommand { command };
         Habits.AddTo(root);
-        var parsed = CommandRunner.Parse(root, arguments);
+        var parsed = CommandInvoker.Parse(root, arguments);
         var isValid = parsed.Action is not null && parsed.Action == parsed.CommandResult.Command.Action;
         return isValid && UnknownArguments.Find(parsed, arguments) is null ? parsed : null;
     }

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Massif.Tests.Support;
 
-/// <summary>The polling requests of Okta's System Log: records come in the order of their storage, and every page has a next link.</summary>
+/// <summary>
+/// The polling requests of Okta's System Log: records come in the order of their storage, and every page has a next link.
+/// </summary>
 public sealed class OktaMock : MockService
 {
     private readonly List<(DateTimeOffset Stored, string Text)> _records = [];

@@ -40,7 +40,7 @@
 
 - name: A mark passes an event that the pipeline keeps
   patches:
-    - file: src/Mis.Edge/Marks/RepeatFilter.cs
+    - file: src/Mis.Edge/Streams/RepeatFilter.cs
       find: 'pipeline?.HasPassed(kept) != false &&'
       replace: '(pipeline?.HasPassed(kept) != false || _isOn) &&'
   test: EdgeMarksTests.No_mark_passes_an_event_that_a_step_keeps
@@ -54,14 +54,14 @@
 
 - name: Marks outlast a change of the steps that choose the stream
   patches:
-    - file: src/Mis.Edge/Marks/RepeatFilter.cs
+    - file: src/Mis.Edge/Streams/RepeatFilter.cs
       find: 'NameOnly(description)'
       replace: 'NameOnly(description[..1])'
   test: EdgeMarksTests.A_lost_line_is_stored_although_other_steps_send_it_to_the_stream_that_is_ahead
 
 - name: The spool gets marks below their feature level
   patches:
-    - file: src/Mis.Edge/Marks/RepeatFilter.cs
+    - file: src/Mis.Edge/Streams/RepeatFilter.cs
       find: '_isOn = domain.Has(Feature.SourceMarks);'
       replace: '_isOn = true;'
   test: EdgeMarksTests.Below_its_feature_level_the_spool_gets_no_marks

@@ -19,7 +19,7 @@ public sealed class AgentPackageTests(Packages packages) : IDisposable
     public async Task It_has_its_own_manuals_and_nothing_of_the_cores()
     {
         var files = await RunAsync("find tree -type f -not -path '*/share/doc/*' -not -path '*/share/massif/*'");
-        string[] wanted = ["/massif-agent.service", "/massif-agent-join.1.gz", "/massif.fish", "/_massif", "/libsodium.so"];
+        string[] wanted = ["/massif-agent.service", "/massif-agent.1.gz", "/massif.fish", "/_massif", "/libsodium.so"];
         Assert.All(wanted, file => Assert.Contains(file, files, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"(?i)akka|duckdb|kafka|Mis\.Core|Replicated|Admin|WebConsole|massif-search|@\.service", files);
 

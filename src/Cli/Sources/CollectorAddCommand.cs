@@ -23,7 +23,11 @@ internal sealed class CollectorAddCommand
     private readonly CollectorForm _form;
     private readonly Dictionary<CollectorField, Option<string[]>> _fields;
     private readonly Option<string> _edge = EdgeFile.IdOption();
-    private readonly Option<string> _name = new("--name") { Description = "The name of the collector. Default: its type.", HelpName = "NAME" };
+    private readonly Option<string> _name = new("--name")
+    {
+        Description = "The name of the collector. Default: its type.",
+        HelpName = "NAME",
+    };
     private readonly Option<bool> _skipTrial = new("--skip-trial") { Description = "Do not contact the service." };
 
     private CollectorAddCommand(CollectorForm form) =>
@@ -45,7 +49,9 @@ internal sealed class CollectorAddCommand
 
     private static Option<string[]> OptionOf(CollectorField field) => new(field.Option)
     {
-        Description = field.Kind == CollectorFieldKind.Secret ? $"{field.Description}, in a file; - for standard input." : $"{field.Description}.",
+        Description = field.Kind == CollectorFieldKind.Secret
+            ? $"{field.Description}, in a file; - for standard input."
+            : $"{field.Description}.",
         HelpName = field.ValueName,
         Arity = field.Kind == CollectorFieldKind.List ? ArgumentArity.OneOrMore : ArgumentArity.ExactlyOne,
         AllowMultipleArgumentsPerToken = field.Kind == CollectorFieldKind.List,
@@ -58,7 +64,8 @@ internal sealed class CollectorAddCommand
         var now = (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         edge.Parsers.Translator.Translate(text.Span, new ReceiveContext { Known = facts, ReceivedWallNanoseconds = now }, draft);
         var time = DateTimeOffset.UnixEpoch.AddTicks((draft.Time ?? 0) / TimeSpan.NanosecondsPerTick);
-        terminal.Show(draft.Time is null ? "The credentials work. The first event:" : $"The credentials work. The first event, of {time:u}:");
+        terminal.Show(
+            draft.Time is null ? "The credentials work. The first event:" : $"The credentials work. The first event, of {time:u}:");
         terminal.Show($"  {LineTest.Summary(draft)}");
     }
 
@@ -106,7 +113,8 @@ internal sealed class CollectorAddCommand
     private static void CheckTenant(NodeOptions node, string tenant)
     {
         if (NodeConfig.LoadDomain(node).Domain is not { } domain || domain.Find(node.Id) is not { } self) return;
-        if (domain.WhyNotServed(self, tenant) is { } reason) throw Failure.Invalid($"--tenant: the edge does not serve it, because {reason}.");
+        if (domain.WhyNotServed(self, tenant) is { } reason)
+            throw Failure.Invalid($"--tenant: the edge does not serve it, because {reason}.");
     }
 
     private static CollectorOptions CollectorOf(NodeOptions node, string name) =>
@@ -117,7 +125,8 @@ internal sealed class CollectorAddCommand
         var given = _fields.Where(one => parse.GetValue(one.Value) is { Length: > 0 })
             .ToDictionary(one => one.Key.Key, one => parse.GetValue(one.Value)!);
         var mayAsk = Confirmation.HasTerminal(parse) && !Confirmation.IsSet(parse, Confirmation.Yes);
-        return new([.. _fields.Keys], given, mayAsk ? (question, isSecret) => CollectorAnswers.AskAtTerminal(parse, question, isSecret) : null);
+        return new(
+            [.. _fields.Keys], given, mayAsk ? (question, isSecret) => CollectorAnswers.AskAtTerminal(parse, question, isSecret) : null);
     }
 
     private string TextWith(string before, string name, CollectorAnswers answers, Func<string, string> fileOfKey) =>

@@ -99,5 +99,6 @@ internal sealed class CollectorAnswers
     }
 
     private void AddSecret(CollectorField field, string text) =>
-        _secrets.Add((field.Key, text.Trim() is { Length: > 0 } secret ? secret : throw Failure.Invalid($"{field.Option}: the file is empty.")));
+        _secrets.Add(
+            (field.Key, text.Trim() is { Length: > 0 } secret ? secret : throw Failure.Invalid($"{field.Option}: the file is empty.")));
 }

@@ -40,7 +40,9 @@ internal enum CollectorFieldKind
     /// <summary>A number or a truth value, which is written without quotes.</summary>
     Plain,
 
-    /// <summary>A secret of one line. The option names a file, and a terminal takes it without echo. The key names the edge's copy.</summary>
+    /// <summary>
+    /// A secret of one line. The option names a file, and a terminal takes it without echo. The key names the edge's copy.
+    /// </summary>
     Secret,
 
     /// <summary>A secret that is a whole file, whose path a terminal asks for. The key names the edge's copy.</summary>

@@ -77,7 +77,11 @@ internal static class CollectorForms
             "--admin admin@example.com --key-file key.json",
             [
                 new("admin", "EMAIL", "A user with the Reports privilege, as whom the service account acts"),
-                new("key_file", "FILE", "The file with the account's key") { Kind = CollectorFieldKind.SecretFile, Unless = "service_account" },
+                new("key_file", "FILE", "The file with the account's key")
+                {
+                    Kind = CollectorFieldKind.SecretFile,
+                    Unless = "service_account",
+                },
                 new("service_account", "EMAIL", "Use no key, and let this machine's identity sign for this account") { IsOptional = true },
                 OtherUrl, Logs, .. Shared,
             ]),

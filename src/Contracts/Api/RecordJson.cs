@@ -45,7 +45,8 @@ public sealed class RecordJson(IJsonTypeInfoResolver types)
     {
         if (type.Kind != JsonTypeInfoKind.Object) return;
         foreach (var property in type.Properties)
-            property.IsRequired |= property.AssociatedParameter is { IsNullable: false, HasDefaultValue: false, IsMemberInitializer: false };
+            property.IsRequired |=
+                property.AssociatedParameter is { IsNullable: false, HasDefaultValue: false, IsMemberInitializer: false };
         var lists = type.Properties.Where(property => property.Get is not null && property.PropertyType != typeof(string)
             && property.PropertyType.IsAssignableTo(typeof(IEnumerable))).ToList();
         if (lists.Count == 0) return;

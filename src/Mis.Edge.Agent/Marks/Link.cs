@@ -2,7 +2,9 @@ using System.Numerics;
 
 namespace Massif.Mis.Edge.Agent;
 
-/// <summary>The number that an edge stores for an agent's message: its count within the origin, and a check of all messages so far.</summary>
+/// <summary>
+/// The number that an edge stores for an agent's message: its count within the origin, and a check of all messages so far.
+/// </summary>
 /// <remarks>
 /// After a restore, a reverted snapshot or cloning, an agent gives the same counts to other messages. Their checks then differ, except
 /// once in 134 million such cases.

@@ -41,7 +41,9 @@ internal sealed class SessionClaims(TimeProvider time)
     public void OnResponse(UInt128 origin, RelpClaim? granted) =>
         _claims[origin] = new(granted?.Slot, [.. granted?.Stored ?? []], time.GetTimestamp());
 
-    /// <summary>Takes the next message to send. False if the edge has other messages under its origin, so that it must not be sent.</summary>
+    /// <summary>
+    /// Takes the next message to send. False if the edge has other messages under its origin, so that it must not be sent.
+    /// </summary>
     /// <param name="message">Its number in the queue.</param>
     /// <param name="mark">Its mark.</param>
     /// <param name="slot">The slot of its claim; null to send it without a mark.</param>

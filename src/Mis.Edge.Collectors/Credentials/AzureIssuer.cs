@@ -42,7 +42,9 @@ internal sealed class AzureIssuer(AzureIdentity identity, Func<HttpMessageHandle
     {
         if (identity.Kind == AzureIdentityKind.Managed)
         {
-            var id = identity.ClientId is { } assigned ? ManagedIdentityId.FromUserAssignedClientId(assigned) : ManagedIdentityId.SystemAssigned;
+            var id = identity.ClientId is { } assigned
+                ? ManagedIdentityId.FromUserAssignedClientId(assigned)
+                : ManagedIdentityId.SystemAssigned;
             return new ManagedIdentityCredential(id);
         }
 

@@ -22,7 +22,8 @@ internal sealed class GoogleKeyIssuer(GoogleDelegation options, ServiceTransport
         try
         {
             await credential.RequestAccessTokenAsync(cancel);
-            return new(credential.Token?.AccessToken ?? "", TimeSpan.FromSeconds(Math.Clamp(credential.Token?.ExpiresInSeconds ?? 0, 0, 3600)));
+            return new(
+                credential.Token?.AccessToken ?? "", TimeSpan.FromSeconds(Math.Clamp(credential.Token?.ExpiresInSeconds ?? 0, 0, 3600)));
         }
         catch (TokenResponseException failure)
         {

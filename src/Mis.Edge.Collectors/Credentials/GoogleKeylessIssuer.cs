@@ -8,7 +8,8 @@ using Massif.Mis.Edge.Settings;
 namespace Massif.Mis.Edge.Collectors.Credentials;
 
 /// <summary>Obtains delegated tokens without a key: the identity of the machine or pod has Google sign for the service account.</summary>
-internal sealed class GoogleKeylessIssuer(GoogleDelegation options, TokenEndpoint endpoint, Secrets secrets, TimeProvider time) : ITokenIssuer
+internal sealed class GoogleKeylessIssuer(GoogleDelegation options, TokenEndpoint endpoint, Secrets secrets, TimeProvider time)
+    : ITokenIssuer
 {
     private const string CloudScope = "https://www.googleapis.com/auth/cloud-platform";
     private const int AssertionSeconds = 600;

@@ -27,7 +27,8 @@ internal sealed class TokenEndpoint(ServiceTransport transport, Secrets secrets,
     public async Task<AccessGrant> RequestTokenAsync(HttpRequestMessage request, CancellationToken cancel)
     {
         var json = await SendAsync(request, cancel);
-        var hasLifetime = int.TryParse(JsonSlices.TextOf(json, "expires_in"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds);
+        var hasLifetime =
+            int.TryParse(JsonSlices.TextOf(json, "expires_in"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds);
         return new(JsonSlices.TextOf(json, "access_token") ?? "", TimeSpan.FromSeconds(hasLifetime ? seconds : LifetimeSecondsDefault));
     }
 }

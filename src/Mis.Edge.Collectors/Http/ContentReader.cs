@@ -3,7 +3,9 @@ using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Collectors.Http;
 
-/// <summary>Fetches the content that the items of a feed name. Content that fails is deferred, so that it does not hold up the rest.</summary>
+/// <summary>
+/// Fetches the content that the items of a feed name. Content that fails is deferred, so that it does not hold up the rest.
+/// </summary>
 internal sealed class ContentReader(FeedOptions feed, ServiceClient client, PollerPosition positions, FeedRecords records)
 {
     private const int DeferredMax = 50; // So many failures are an outage, during which the feed waits.
@@ -17,7 +19,8 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
     public CollectorException? Failure { get => _position.Deferred.Count > 0 ? field : null; private set; }
 
     /// <summary>Returns whether an error says that the feed has no subscription.</summary>
-    public bool NeedsSubscription(CollectorException failure) => failure.Message.Contains(_content.NotSubscribedCode, StringComparison.Ordinal);
+    public bool NeedsSubscription(CollectorException failure) =>
+        failure.Message.Contains(_content.NotSubscribedCode, StringComparison.Ordinal);
 
     public async Task SubscribeAsync(ICollectorSink sink, CancellationToken cancel)
     {

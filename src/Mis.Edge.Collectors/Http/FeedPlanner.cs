@@ -63,7 +63,8 @@ internal sealed class FeedPlanner(FeedOptions feed, FeedPosition position, TimeS
     public string? DescribeExpired(long now)
     {
         var read = Math.Max(position.ReadUntil, position.CheckedUntil);
-        if (position.Start is null || read >= OldestKept(now) || (read == position.Start && read >= OldestKept(now) - RetentionMarginSeconds))
+        if (position.Start is null || read >= OldestKept(now) ||
+            (read == position.Start && read >= OldestKept(now) - RetentionMarginSeconds))
             return null;
         return $"records from {Text(read)} to {Text(OldestKept(now))} may be lost: the service keeps them for {feed.Retention.Days} days";
     }

@@ -114,7 +114,8 @@ internal sealed class FeedReader
     private FeedPass Begin(FeedPass pass, ICollectorSink sink)
     {
         if (!_feed.HasCursor && !_client.Clock.IsKnown)
-            throw new CollectorException(CollectorFailure.Response, "the service sends no Date header, so it is unknown how far it was read");
+            throw new CollectorException(
+                CollectorFailure.Response, "the service sends no Date header, so it is unknown how far it was read");
         var now = _client.Clock.Now;
         if (_position.Start is null || _feed.HasCursor) _positions.MarkChanged();
         Report(GapKind.Retention, _planner.DescribeExpired(now), sink);

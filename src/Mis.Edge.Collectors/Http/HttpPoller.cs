@@ -2,7 +2,9 @@ using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Collectors.Http;
 
-/// <summary>The collector of all HTTP services. In a round each feed has a turn, so that one that fails does not hold up the others.</summary>
+/// <summary>
+/// The collector of all HTTP services. In a round each feed has a turn, so that one that fails does not hold up the others.
+/// </summary>
 internal sealed class HttpPoller(PollerOptions options, TimeProvider time) : ICollector
 {
     private readonly ServiceClient _client = new(options, time);

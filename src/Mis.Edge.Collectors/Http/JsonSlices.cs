@@ -105,7 +105,8 @@ internal static class JsonSlices
             if (isNull || !field.StartsWith(name)) continue;
             var value = json[valueStart..(int)reader.BytesConsumed];
             var innerStart = 0;
-            if (field.Length > name.Length) value = field[name.Length] == '.' ? Find(value, field[(name.Length + 1)..], out innerStart) : default;
+            if (field.Length > name.Length)
+                value = field[name.Length] == '.' ? Find(value, field[(name.Length + 1)..], out innerStart) : default;
             start = valueStart + innerStart;
             if (!value.IsEmpty) return value;
         }

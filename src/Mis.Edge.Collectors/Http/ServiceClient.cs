@@ -37,7 +37,8 @@ internal sealed class ServiceClient : IDisposable
         if (response.Status == HttpStatusCode.Unauthorized && _authenticator.Forget()) response = await SendOnceAsync(method, url, cancel);
         for (var redirects = 0; (int)response.Status is >= 300 and < 400 && response.Header("Location") is { } target; redirects++)
         {
-            if (redirects == RedirectsMax) throw new CollectorException(CollectorFailure.Response, $"{_options.Url.Host} keeps redirecting");
+            if (redirects == RedirectsMax)
+                throw new CollectorException(CollectorFailure.Response, $"{_options.Url.Host} keeps redirecting");
             response = await SendOnceAsync(method, Resolve(response.Url, target, "a redirect"), cancel);
         }
 

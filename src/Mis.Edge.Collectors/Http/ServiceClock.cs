@@ -1,6 +1,8 @@
 namespace Massif.Mis.Edge.Collectors.Http;
 
-/// <summary>The time of a service, from the Date headers of its responses. The edge's clock is only the guess for the first request.</summary>
+/// <summary>
+/// The time of a service, from the Date headers of its responses. The edge's clock is only the guess for the first request.
+/// </summary>
 internal sealed class ServiceClock(TimeProvider time)
 {
     private const int ToleranceSeconds = 60;

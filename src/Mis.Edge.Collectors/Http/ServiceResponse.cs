@@ -72,5 +72,7 @@ internal sealed record ServiceResponse(Uri Url, HttpStatusCode Status, HttpRespo
         Headers.RetryAfter is { Date: { } date } ? Seconds(date.ToUnixTimeSeconds() - now) : Headers.RetryAfter?.Delta;
 
     private TimeSpan? UntilReset(string prefix, long now) =>
-        long.TryParse(Header($"{prefix}Reset"), NumberStyles.None, CultureInfo.InvariantCulture, out var reset) ? Seconds(reset - now) : null;
+        long.TryParse(Header($"{prefix}Reset"), NumberStyles.None, CultureInfo.InvariantCulture, out var reset)
+            ? Seconds(reset - now)
+            : null;
 }

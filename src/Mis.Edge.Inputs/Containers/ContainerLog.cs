@@ -11,7 +11,9 @@ namespace Massif.Mis.Edge.Inputs.Containers;
 /// <param name="Lines">How many lines with this time were read. Some engines write only whole seconds.</param>
 internal readonly record struct SourcePosition(long Time, int Lines)
 {
-    /// <summary>Gets the number of a mark for the last line. It rises unless the time goes back, or very many lines have the same.</summary>
+    /// <summary>
+    /// Gets the number of a mark for the last line. It rises unless the time goes back, or very many lines have the same.
+    /// </summary>
     [JsonIgnore]
     public long Number => Time + Lines;
 
@@ -59,7 +61,9 @@ internal sealed record LogPosition(SourcePosition Output, SourcePosition Error, 
     public LogPosition With(int source, SourcePosition after)
     {
         var setbacks = SetbacksOf(source) + (after.Number > Of(source).Number ? 0 : 1);
-        return source == 0 ? this with { Output = after, OutputSetbacks = setbacks } : this with { Error = after, ErrorSetbacks = setbacks };
+        return source == 0
+            ? this with { Output = after, OutputSetbacks = setbacks }
+            : this with { Error = after, ErrorSetbacks = setbacks };
     }
 
     /// <summary>Returns how often the number of a source has not risen.</summary>

@@ -9,5 +9,6 @@ internal sealed class CollectorFactory(CollectorOptions options) : IInputFactory
     public long MemoryBytes => options.MemoryBytes;
 
     public IInput Create(InputContext context) =>
-        context.CreateCollector?.Invoke(options, context) ?? throw new InvariantViolationException($"No collector can run as {options.Name}.");
+        context.CreateCollector?.Invoke(options, context)
+            ?? throw new InvariantViolationException($"No collector can run as {options.Name}.");
 }

@@ -22,7 +22,9 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
     /// <summary>Gets what an agent knows of its messages; null at an edge.</summary>
     public MessageFacts? Facts { get; init; }
 
-    /// <summary>Gets or sets the origins that an enrolled agent has claimed, by their slots, with the highest marks that it was told.</summary>
+    /// <summary>
+    /// Gets or sets the origins that an enrolled agent has claimed, by their slots, with the highest marks that it was told.
+    /// </summary>
     public List<(UInt128 Origin, long Highest)>? Claims { get; set; }
 
     /// <summary>Gets or sets its place in the list of connections with an incomplete frame; null if it has none.</summary>

@@ -25,7 +25,9 @@ internal sealed partial class InputOrigins(string input, InputContext context)
     /// <summary>Returns a name that nothing else has.</summary>
     public static string NewId() => RandomNumberGenerator.GetHexString(32, lowercase: true);
 
-    /// <summary>Continues the saved reading or begins another. Call it before the first message, and before the first position is saved.</summary>
+    /// <summary>
+    /// Continues the saved reading or begins another. Call it before the first message, and before the first position is saved.
+    /// </summary>
     /// <param name="hasPosition">Whether the input has found a saved position.</param>
     /// <param name="from">Where it begins without one.</param>
     public void Begin(bool hasPosition, FirstRead from)
@@ -64,7 +66,8 @@ internal sealed partial class InputOrigins(string input, InputContext context)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: the saved position is gone, so existing lines are skipped. To read them, delete it again and set `from: beginning`")]
+        Message =
+            "{Input}: the saved position is gone, so existing lines are skipped. To read them, delete it again and set `from: beginning`")]
     private static partial void LogSkipped(ILogger logger, string input);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "cannot write {File}: {Reason}. After a crash, some events may be stored twice")]

@@ -46,11 +46,14 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
         return null;
     }
 
-    /// <summary>Reads the path of a file, relative to the configuration. The file is not opened, because only the edge may read it.</summary>
+    /// <summary>
+    /// Reads the path of a file, relative to the configuration. The file is not opened, because only the edge may read it.
+    /// </summary>
     public static string? ReadPath(YamlMap entry, string key, bool required = true)
     {
         ArgumentNullException.ThrowIfNull(entry);
         var directory = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";
-        return entry.Value(key, text => text.Length == 0 || text.Contains('\0') ? null : Path.GetFullPath(text, directory), "a file", required);
+        return entry.Value(
+            key, text => text.Length == 0 || text.Contains('\0') ? null : Path.GetFullPath(text, directory), "a file", required);
     }
 }

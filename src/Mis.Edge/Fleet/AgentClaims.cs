@@ -1,6 +1,5 @@
 using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Marks;
 using Massif.Reb.Kernel;
 using Massif.Storage.Marks;
 
@@ -18,7 +17,9 @@ internal sealed class AgentClaims(SenderConnections connections, RepeatFilter re
 
     private readonly Dictionary<UInt128, long> _holders = [];
 
-    /// <summary>Returns false if a message is a repeat. Otherwise its event must be stored with the returned mark, if that is set.</summary>
+    /// <summary>
+    /// Returns false if a message is a repeat. Otherwise its event must be stored with the returned mark, if that is set.
+    /// </summary>
     public static bool TryAdmit(SenderConnection connection, RelpMark sent, RepeatFilter repeats, out SourceMark mark)
     {
         mark = default;

@@ -1,5 +1,4 @@
 using Massif.Events;
-using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Quiet;
 using Massif.Reb.Kernel;

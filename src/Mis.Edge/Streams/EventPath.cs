@@ -11,7 +11,6 @@ using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
-using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;

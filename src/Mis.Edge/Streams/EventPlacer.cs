@@ -1,6 +1,5 @@
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Storage.Marks;

@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;

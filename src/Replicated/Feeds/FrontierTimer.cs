@@ -2,7 +2,9 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Replicated.Feeds;
 
-/// <summary>Says when the feed needs a frontier entry for the sorted outputs of a tenant: each second while events may wait (F12).</summary>
+/// <summary>
+/// Says when the feed needs a frontier entry for the sorted outputs of a tenant: each second while events may wait (F12).
+/// </summary>
 internal sealed class FrontierTimer
 {
     // Whole seconds, so that all tenants share one cut.

@@ -14,7 +14,8 @@ internal sealed class OutputsHandler(DomainDescription domain, IOutputStore stor
 
     public override (string Text, long Version)? Current => (store.Outputs.Text, store.OutputsVersion);
 
-    protected override OutputList? Parse(string text, ConfigErrors errors) => OutputList.Parse("outputs", text, errors, domain.FeatureLevel);
+    protected override OutputList? Parse(string text, ConfigErrors errors) =>
+        OutputList.Parse("outputs", text, errors, domain.FeatureLevel);
 
     /// <summary>An output can send everything anywhere, or hide events. So operators can only pause, resume and retry one.</summary>
     protected override Permission? Requires(OutputList request, SignedText decision) =>

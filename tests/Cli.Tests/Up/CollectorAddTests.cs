@@ -36,9 +36,11 @@ public sealed class CollectorAddTests
         await ExpectAsync(2, "already has an input named okta", add);
 
         await ExpectAsync(0, "ActivityFeed.Read", "m365", "--tenant-id", $"{Guid.Empty}", "--identity", "managed", "--skip-trial");
-        await ExpectAsync(0, "AuditLog.Read.All", "entra", "--tenant-id", "a", "--client-id", "b", "--client-secret-file", token, "--skip-trial");
+        await ExpectAsync(
+            0, "AuditLog.Read.All", "entra", "--tenant-id", "a", "--client-id", "b", "--client-secret-file", token, "--skip-trial");
         await ExpectAsync(0, "delegation", "google", "--admin", "a@corp.example", "--key-file", token, "--logs", "login", "--skip-trial");
-        await ExpectAsync(0, "read:audit_log", "github", "--enterprise", "corp", "--token-file", token, "--every-seconds", "9", "--skip-trial");
+        await ExpectAsync(
+            0, "read:audit_log", "github", "--enterprise", "corp", "--token-file", token, "--every-seconds", "9", "--skip-trial");
         var collectors = EdgeOptions.Of(NodeOptions.Load(file, EdgeOptions.Read).Options!).Inputs.OfType<PollerOptions>().ToList();
         Assert.Equal(["github", "google", "entra", "m365", "okta"], collectors.Select(collector => collector.Type));
         Assert.Equal(secret, ((FixedToken)collectors[^1].Credentials).File);
@@ -55,7 +57,9 @@ public sealed class CollectorAddTests
     }
 
     [Theory]
-    [InlineData("edge: # mine\r\n\r\n    # Logs\r\n    files: []", "edge: # mine\r\n    collectors:\r\n        - a: 1\r\n          b: 2\r\n")]
+    [InlineData(
+        "edge: # mine\r\n\r\n    # Logs\r\n    files: []",
+        "edge: # mine\r\n    collectors:\r\n        - a: 1\r\n          b: 2\r\n")]
     [InlineData("edge:\n  collectors: # cloud\n  # Okta\n  - {c: 3}\n", "edge:\n  collectors: # cloud\n  - a: 1\n    b: 2\n  # Okta\n")]
     [InlineData("edge:\n  files: []\n  collectors:", "edge:\n  files: []\n  collectors:\n    - a: 1\n      b: 2\n")]
     public void The_entry_follows_the_layout_of_the_file(string before, string start) =>

@@ -15,7 +15,8 @@ public sealed class CollectorTests
         await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
         var token = it.At("token");
         await File.WriteAllTextAsync(token, okta.Token);
-        it.Edit("edge1", "\nedge:\n", $"\nedge:\n  collectors: [{{name: idp, type: okta, url: '{okta.Url}', token_file: {token}, every_seconds: 1}}]\n");
+        var collector = $"{{name: idp, type: okta, url: '{okta.Url}', token_file: {token}, every_seconds: 1}}";
+        it.Edit("edge1", "\nedge:\n", $"\nedge:\n  collectors: [{collector}]\n");
         okta.Add([.. Enumerable.Range(0, Records).Select(number => $"record-{number}")]);
         await it.StartHereAsync("core1");
         for (var kill = 0; kill < 2; kill++)
@@ -38,7 +39,8 @@ public sealed class CollectorTests
         await UntilAsync("collector-failing", "alarm", "ls", "--json");
         await UntilAsync("collector error at edge1: idp: .*HTTP 401", "status");
         await UntilAsync("collectors.*HTTP 401", "check");
-        Assert.Contains("# TYPE massif_collector_failed_rounds gauge", (await it.AskAsync("edge1", "/metrics")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "# TYPE massif_collector_failed_rounds gauge", (await it.AskAsync("edge1", "/metrics")).Text, StringComparison.Ordinal);
         await File.WriteAllTextAsync(token, okta.Token);
         await it.DeliveredAsync("the collector has caught up", 1, "core1");
         Assert.Empty(await it.LinesAsync("core1", "okta-secret"));

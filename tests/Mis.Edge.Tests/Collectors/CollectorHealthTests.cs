@@ -41,7 +41,8 @@ public sealed class CollectorHealthTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Only_lasting_failures_are_reported_and_each_cause_once()
     {
-        var (down, expired) = (new CollectorException(CollectorFailure.Connection, "down"), new CollectorException(CollectorFailure.Authentication, "expired"));
+        var down = new CollectorException(CollectorFailure.Connection, "down");
+        var expired = new CollectorException(CollectorFailure.Authentication, "expired");
         Assert.Equal([5, 10, 5], await PausesAsync(down, down, null));
         Assert.Empty(Actions());
         Assert.Null(_input.Warning);

@@ -75,7 +75,8 @@ public sealed class CollectorSettingsTests
     public async Task A_custom_token_can_have_its_own_header()
     {
         await using var service = new MockService { Fault = _ => MockResponse.List(["{\"n\":1}"]) };
-        using var rig = new PollerRig(service, $"type: custom, url: '{service.Url}/?t={{since}}', token_file: secret, token_header: X-Key", "k");
+        using var rig =
+            new PollerRig(service, $"type: custom, url: '{service.Url}/?t={{since}}', token_file: secret, token_header: X-Key", "k");
         for (var round = 0; round < 3; round++)
         {
             await rig.CatchUpAsync();

@@ -12,7 +12,8 @@ public sealed class GitHubTests : IAsyncLifetime, IDisposable
     private readonly GitHubMock _github = new();
     private readonly PollerRig _rig;
 
-    public GitHubTests() => _rig = new(_github, $"type: github, url: '{_github.Url}', organization: corp, token_file: secret", "ghp_secret");
+    public GitHubTests() =>
+        _rig = new(_github, $"type: github, url: '{_github.Url}', organization: corp, token_file: secret", "ghp_secret");
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -65,9 +66,11 @@ public sealed class GitHubTests : IAsyncLifetime, IDisposable
         protected override MockResponse Respond(MockRequest request)
         {
             if (!request.Headers.ContainsKey("User-Agent") || request.Authorization != "Bearer ghp_secret") return new(401, "{}");
-            if (request.Url.AbsolutePath == "/orgs/corp/audit-log") return new(301, "", $"Location: /organizations/7/audit-log{request.Url.Query}");
+            if (request.Url.AbsolutePath == "/orgs/corp/audit-log")
+                return new(301, "", $"Location: /organizations/7/audit-log{request.Url.Query}");
             var period = Regex.Match(request.Query["phrase"] ?? "", @"^created:(\S+\+00:00)\.\.(\S+\+00:00)$").Groups;
-            var (items, next) = Page(request.Query["include"]!, period[1].Value, period[2].Value, request.Query["after"], isNewestFirst: false);
+            var (items, next) =
+                Page(request.Query["include"]!, period[1].Value, period[2].Value, request.Query["after"], isNewestFirst: false);
             var links = $"<{LinkWith(request, "after", 0)}>; rel=\"first\"";
             if (next is not null) links = $"<{LinkWith(request, "after", next)}>; rel=\"next\", {links}";
             return MockResponse.List(items, $"Link: {links}");

@@ -20,7 +20,8 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
     private readonly PollerRig _rig;
 
     public GoogleTests() =>
-        _rig = new(_google, $"type: google, url: '{_google.Url}', admin: admin@corp.example, key_file: secret", KeyFile($"{_google.Url}/token"));
+        _rig = new(
+            _google, $"type: google, url: '{_google.Url}', admin: admin@corp.example, key_file: secret", KeyFile($"{_google.Url}/token"));
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -106,12 +107,15 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
 
         protected override MockResponse Respond(MockRequest request)
         {
-            if (request.Url.AbsolutePath == "/token") return IsValid(request.Form["assertion"]!) ? IssueToken() : Error(400, "invalid_grant");
-            if (Uri.UnescapeDataString(request.Url.AbsolutePath) == $"/v1/projects/-/serviceAccounts/{Account}:signJwt") return Sign(request);
+            if (request.Url.AbsolutePath == "/token")
+                return IsValid(request.Form["assertion"]!) ? IssueToken() : Error(400, "invalid_grant");
+            if (Uri.UnescapeDataString(request.Url.AbsolutePath) == $"/v1/projects/-/serviceAccounts/{Account}:signJwt")
+                return Sign(request);
             if (request.Authorization != $"Bearer {AccessToken}") return Error(401, "UNAUTHENTICATED");
             var query = request.Query;
             if (ParseTime(query["startTime"]) >= ParseTime(query["endTime"])) return Error(400, "INVALID_ARGUMENT");
-            var (items, next) = Page(request.Url.Segments[^1], query["startTime"], query["endTime"], query["pageToken"], isNewestFirst: true);
+            var (items, next) =
+                Page(request.Url.Segments[^1], query["startTime"], query["endTime"], query["pageToken"], isNewestFirst: true);
             var list = items.Count == 0 ? "" : $",\"items\":[{string.Join(',', items)}]";
             return new(200, $$"""{"kind":"admin#reports#activities"{{list}}{{(next is null ? "" : $",\"nextPageToken\":\"{next}\"")}}}""");
         }

@@ -221,7 +221,8 @@ public sealed class OktaTests : IAsyncLifetime, IDisposable
     {
         var deep = $"{{\"uuid\":\"deep\",\"x\":{new string('[', 500)}{new string(']', 500)}}}";
         var large = $"{{\"uuid\":\"large\",\"x\":\"{new string('x', 200_000)}\"}}";
-        string[] odd = [deep, large, "17", "{\"uuid\":\"\",\"n\":1}", "{\"uuid\":\"\",\"n\":2}", "{\"\\ud800\":1,\"published\":\"\\ud800\"}"];
+        string[] odd =
+            [deep, large, "17", "{\"uuid\":\"\",\"n\":1}", "{\"uuid\":\"\",\"n\":2}", "{\"\\ud800\":1,\"published\":\"\\ud800\"}"];
         Array.ForEach(odd, _okta.Store);
         _okta.Add("a");
         await _rig.CatchUpAsync();

@@ -32,7 +32,8 @@ internal sealed class SampleFeed(long origin = Samples.Received)
         return Add(new(Next, new(OutputItemKind.Batch, TimeAt(agreed), source, Next, batch.Length, Digest.Of(batch)), batch));
     }
 
-    public SampleFeed Frontier(long agreed) => Add(new(Next, new(OutputItemKind.Frontier, TimeAt(agreed), default, 0, 0, default), default));
+    public SampleFeed Frontier(long agreed) =>
+        Add(new(Next, new(OutputItemKind.Frontier, TimeAt(agreed), default, 0, 0, default), default));
 
     public SampleFeed Nothing() => Add(new(Next, null, default));
 

@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace Massif.Simulation;
 
-/// <summary>An input that reads a log and its rotated files. As the real one, it resumes at a position that it saves now and then.</summary>
+/// <summary>
+/// An input that reads a log and its rotated files. As the real one, it resumes at a position that it saves now and then.
+/// </summary>
 internal sealed class FileFeed
 {
     /// <summary>The number of lines in all files.</summary>

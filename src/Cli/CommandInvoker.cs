@@ -5,7 +5,7 @@ using System.CommandLine.Invocation;
 namespace Massif.Cli;
 
 /// <summary>Parses and runs a command line, in the same way for the full program and for that of the agent package.</summary>
-internal static class CommandRunner
+internal static class CommandInvoker
 {
     /// <summary>Makes a root command answer <c>--help</c>, <c>--version</c> and an empty command line.</summary>
     public static RootCommand AddHelp(RootCommand root)

@@ -5,7 +5,7 @@ using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 using Massif.Storage.Marks;
 
-namespace Massif.Mis.Edge.Marks;
+namespace Massif.Mis.Edge;
 
 /// <summary>Recognizes the marked messages that the edge has stored already, and decides which marks may be stored.</summary>
 /// <remarks>
@@ -40,7 +40,9 @@ internal sealed class RepeatFilter(EdgeStreams streams)
         _routing = deciding.Exists(IsUrgent) ? NameOnly(description) : 0;
     }
 
-    /// <summary>Returns false, and counts it, if a message is a repeat. Otherwise its event must be stored with the returned mark.</summary>
+    /// <summary>
+    /// Returns false, and counts it, if a message is a repeat. Otherwise its event must be stored with the returned mark.
+    /// </summary>
     /// <param name="input">Its input.</param>
     /// <param name="given">The mark that its input or agent gave it.</param>
     /// <param name="mark">The mark for the spool; not set if the domain does not have marks.</param>

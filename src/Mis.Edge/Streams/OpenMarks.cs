@@ -1,6 +1,6 @@
 using Massif.Storage.Marks;
 
-namespace Massif.Mis.Edge.Marks;
+namespace Massif.Mis.Edge;
 
 /// <summary>The marks that the events of an open batch advance. It has at most one for each event.</summary>
 internal sealed class OpenMarks
