@@ -136,7 +136,8 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
         var (options, errors) = AgentOptions.Load(Path.GetFullPath(file));
         Assert.Empty(errors);
         var logger = new Logger(file, _log);
-        _nodes.Add(await NodeHost.StartWithoutActorsAsync(parts => AgentNode.StartAsync(options!, parts, logger), logger));
+        _nodes.Add(await NodeHost.StartWithoutActorsAsync(
+            parts => AgentNode.StartAsync(options!, parts, logger), logger, ownsProcess: false));
     }
 
     /// <summary>Waits for a condition, and fails at once if a node has stopped.</summary>

@@ -139,7 +139,7 @@ public sealed class CentralNodeTests : IDisposable
             Assert.Empty(errors);
             INode? agent = null;
             await using var _ = await NodeHost.StartWithoutActorsAsync(
-                async parts => agent = await AgentNode.StartAsync(options!, parts, log), log);
+                async parts => agent = await AgentNode.StartAsync(options!, parts, log), log, ownsProcess: false);
             Append("a.log", "alice", "alice", "bob");
             const string Aggregate = "{aggregate: {seconds: 3600, key: [user.name]}}";
             SlotOf((AgentNode)agent!).Offer(1, $"{CentralReaderTests.Door}inputs: {{{Files("a.log")}}}\npipeline: [{Aggregate}, {Mask}]");
@@ -308,7 +308,8 @@ public sealed class CentralNodeTests : IDisposable
     private static async Task RunAsync(AgentOptions options, Func<AgentNode, Task> test)
     {
         var (agent, log) = (default(INode), NullLogger.Instance);
-        await using (await NodeHost.StartWithoutActorsAsync(async parts => agent = await AgentNode.StartAsync(options, parts, log), log))
+        await using (await NodeHost.StartWithoutActorsAsync(
+            async parts => agent = await AgentNode.StartAsync(options, parts, log), log, ownsProcess: false))
             await test((AgentNode)agent!);
     }
 
