@@ -39,7 +39,7 @@ internal sealed class CollectorAddCommand
         var command = new Command(
             form.Type,
             $"Collect {form.Title}. Run this on the edge. It asks for what is missing, tries the credentials, shows the first event, and " +
-            $"stores secrets beside the edge's node.yaml.\n\n{string.Join(' ', form.Permissions)}");
+            $"stores secrets beside the edge's node.yaml.\n\n{string.Join("\n\n", form.Permissions)}");
         Option[] options =
             [.. add._fields.Values, add._name, add._skipTrial, add._edge, OperatorAccess.DomainOption(), Confirmation.DryRunOption()];
         Array.ForEach(options, command.Add);
@@ -55,6 +55,7 @@ internal sealed class CollectorAddCommand
         HelpName = field.ValueName,
         Arity = field.Kind == CollectorFieldKind.List ? ArgumentArity.OneOrMore : ArgumentArity.ExactlyOne,
         AllowMultipleArgumentsPerToken = field.Kind == CollectorFieldKind.List,
+        CustomParser = result => [.. result.Tokens.Select(token => token.Value)], // The library makes no array of exactly one value.
     };
 
     private static void ShowEvent(SentRecord record, EdgeOptions edge, CommandTerminal terminal)

@@ -42,7 +42,8 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
     public string TakeGap(in EdgeInput gap)
     {
         if (gap.Subject == EventActions.Loss.Text) Gaps.Add();
-        return $"listener {options.Name}: {Encoding.UTF8.GetString(gap.Bytes.Span)}";
+        var kind = options is CollectorOptions ? "collector" : "listener";
+        return $"{kind} {options.Name}: {Encoding.UTF8.GetString(gap.Bytes.Span)}";
     }
 
     /// <summary>Counts an event.</summary>

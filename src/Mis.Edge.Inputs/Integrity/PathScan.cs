@@ -1,5 +1,4 @@
 using Massif.Mis.Edge.Settings;
-using static System.FormattableString;
 
 namespace Massif.Mis.Edge.Inputs.Integrity;
 
@@ -76,7 +75,7 @@ internal sealed class PathScan(ScanContext shared, WatchPattern pattern, IReadOn
         try
         {
             if (directory.Names(limit) is { } names) return names;
-            Blind(path, Invariant($"it has more than {limit:N0} entries, so new ones are not watched (max_files)"));
+            Blind(path, "it has more entries than max_files allows, so only those that were watched before still are, if any");
         }
         catch (IOException failure)
         {

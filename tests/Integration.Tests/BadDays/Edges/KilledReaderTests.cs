@@ -33,9 +33,11 @@ public sealed class KilledReaderTests
         }
 
         await domain.DeliveredAsync("killed-reader", Lines, "core1");
-        await Wait.UntilAsync(async () => (await domain.LinesAsync("core1", "killed-reader")).Distinct().Count() == Lines);
+        await Wait.UntilAsync(
+            async () => (await domain.LinesAsync("core1", "killed-reader")).Distinct().Count() == Lines, () => "lines are lost");
         var delivered = await domain.LinesAsync("core1", "killed-reader");
-        Assert.Equal((Lost: 0, Repeated: 0), (written.Except(delivered).Count(), delivered.Count - Lines));
+        Assert.Empty(written.Except(delivered));
+        Assert.Equal(Lines, delivered.Count);
         Assert.True(dropped > 0, "no kill came between a sync of the spool and the save of the position");
 
         // The lines are then in the spool, and usually not yet in the saved position.
