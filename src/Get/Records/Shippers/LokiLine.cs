@@ -23,7 +23,8 @@ internal static class LokiLine
     /// <summary>Reads a line that is one JSON string, or a record in the format <c>key_value</c>; null for any other.</summary>
     public static SentRecord? TryRead(ReadOnlyMemory<byte> line, MessageFacts given)
     {
-        if (!line.Span.EndsWith("\""u8)) return null;
+        var lastWord = line.Span[(line.Span.LastIndexOf((byte)' ') + 1)..];
+        if (!lastWord.EndsWith("\""u8) && !lastWord.StartsWith("log="u8) && !lastWord.StartsWith("message="u8)) return null;
         if (IsString(line.Span)) return new(JsonParts.TextOf(line), given);
         var (rest, pairs) = (line, new List<MessageLabel>());
         while (pairs.Count < PairsMax && NameAt(rest.Span) is > 0 and var length)
@@ -47,10 +48,11 @@ internal static class LokiLine
     /// </summary>
     private static SentRecord? Unwrap(ReadOnlyMemory<byte> line, MessageLabel last, List<MessageLabel> before, MessageFacts given)
     {
-        if (last.Value.Span is not [(byte)'"', _, .., (byte)'"']) return null;
-        var text = last.Value[1..^1];
-        var isLog = last.Name.Span.SequenceEqual("log"u8);
-        var isOneValue = ClosingQuote(last.Value.Span) == last.Value.Length - 1;
+        var isBare = IsBare(last.Value.Span);
+        if (!isBare && last.Value.Span is not [(byte)'"', _, .., (byte)'"']) return null;
+        var text = isBare ? last.Value : last.Value[1..^1];
+        var isLog = last.Name.Span.SequenceEqual("log"u8) && (!isBare || text.Span.IndexOf("\\\""u8) >= 0); // Not log=app.log.
+        var isOneValue = isBare || ClosingQuote(last.Value.Span) == last.Value.Length - 1;
         var isOfShipper = isLog || before.Exists(pair => pair.Name.Span.SequenceEqual("ident"u8));
         if (!isOfShipper && !(before.Count == 0 && isOneValue)) return null; // Programs write "message" in logfmt too.
         var fields = new RecordFields(given);
@@ -60,6 +62,9 @@ internal static class LokiLine
         var mayHaveMore = !isOneValue && text.Span.IndexOf("=\""u8) > 0;
         return fields.IsFull || mayHaveMore ? record.Within(line) : record;
     }
+
+    // Fluentd quotes only a value that has a blank or an equals sign, but it escapes every value.
+    private static bool IsBare(ReadOnlySpan<byte> value) => value is [not (byte)'"', ..] && !value.ContainsAny(" ="u8);
 
     private static int NameAt(ReadOnlySpan<byte> text) => text.IndexOfAnyExcept(NameBytes) is > 0 and var end && text[end] == '=' ? end : 0;
 

@@ -40,6 +40,10 @@ public sealed class LokiTests
 
     [Theory]
     [InlineData("""message="say \"hi\" to C:\\new" """, """say "hi" to C:\new""", "")] // Fluentd's default.
+    [InlineData("""message={\"a\":\"C:\\\\b\"}""", """{"a":"C:\\b"}""", "")] // It quotes only a text with a blank or '='.
+    [InlineData("""message=\"a\" """, "\"a\"", "")]
+    [InlineData("""app=shop log={\"a\":1}""", """{"a":1}""", "shop")]
+    [InlineData("ident=cron message=started", "started", "cron")]
     [InlineData("""host=web-1 ident=sshd pid=7 message="Failed password" """, "Failed password", "sshd")]
     [InlineData("""{"message":"say \"hi\""}""", """say "hi" """, "")]
     [InlineData("""log="say "hi" to \\server" """, """say "hi" to \\server""", "")] // Fluent Bit escapes nothing.
@@ -60,6 +64,8 @@ public sealed class LokiTests
     [InlineData("""a= b="c" """)]
     [InlineData("""a="b\" """)]
     [InlineData("""log=" """)]
+    [InlineData("level=info log=app.log")]
+    [InlineData("message=paid message=twice")]
     public void The_line_of_a_program_stays_whole(string sent) =>
         Assert.Equal(sent.Trim(), ShipperEdge.Text(ReadLine(sent.Trim()).Message));
 
