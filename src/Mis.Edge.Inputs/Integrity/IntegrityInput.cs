@@ -14,6 +14,7 @@ internal sealed partial class IntegrityInput(IntegrityOptions options, InputCont
     private readonly BaselineStore _store = new(context.StateDirectory);
     private readonly ChangeNotices _notices = new((int)Admission.PlacesMax(options));
     private readonly WatchScope _scope = new(options.Paths, [.. options.Excluded, .. NeverWatched(context.StateDirectory)]);
+    private HashSet<string> _hidden = [];
     private Baseline _baseline = new();
     private string? _loss;
     private volatile string? _blindSpot;
@@ -33,6 +34,7 @@ internal sealed partial class IntegrityInput(IntegrityOptions options, InputCont
         if (!OperatingSystem.IsLinux() || !Environment.Is64BitProcess) throw new IOException("integrity inputs require 64-bit Linux");
         if (options.Paths.FirstOrDefault(new WatchScope([], NeverWatched(context.StateDirectory)).Excludes) is { } own)
             throw new IOException($"{own} cannot be watched, because it is in /proc, /sys or the node's data directory");
+        _hidden = HiddenPaths.Read(options.SystemRoot);
         _baseline = _store.Load(out _loss);
     }
 
@@ -85,7 +87,7 @@ internal sealed partial class IntegrityInput(IntegrityOptions options, InputCont
     /// <summary>Scans a path and reports the result. Returns whether the baseline has changed.</summary>
     private async Task<bool> ScanAsync(WatchedPath path, ChangeReporter reporter, CancellationToken cancel)
     {
-        var shared = new ScanContext(options, _scope, _baseline, _notices, context.FileGuard);
+        var shared = new ScanContext(options, _scope, _baseline, _notices, context.FileGuard, _hidden);
         var scan = new PathScan(shared, path.Pattern, path.Begin(), reporter.Now, cancel);
         _scanning = new(path.Pattern.Text, context.Time.GetTimestamp());
         await Task.Run(scan.Run, cancel).WaitAsync(cancel); // A file server that does not respond must not prevent a stop.

@@ -8,8 +8,14 @@ namespace Massif.Mis.Edge.Inputs.Integrity;
 /// <param name="Baseline">What the disk is compared with. A scan does not change it.</param>
 /// <param name="Notices">Gets each directory before it is read.</param>
 /// <param name="Guard">As in <see cref="InputContext.FileGuard"/>.</param>
+/// <param name="Hidden">The <see cref="HiddenPaths"/>.</param>
 internal sealed record ScanContext(
-    IntegrityOptions Options, WatchScope Scope, Baseline Baseline, ChangeNotices Notices, Func<string, string?>? Guard);
+    IntegrityOptions Options,
+    WatchScope Scope,
+    Baseline Baseline,
+    ChangeNotices Notices,
+    Func<string, string?>? Guard,
+    IReadOnlySet<string> Hidden);
 
 /// <summary>One comparison of a watched path with the baseline.</summary>
 /// <param name="shared">The input.</param>
@@ -92,6 +98,7 @@ internal sealed class PathScan(ScanContext shared, WatchPattern pattern, IReadOn
         if (level > pattern.Names.Count && !HasPlace(path)) return; // Before any system call, because there may be millions.
         try
         {
+            if (shared.Hidden.Contains(path)) throw new IOException(HiddenPaths.Reason);
             using var open = directory.Child(name);
             if (open is null) return;
             var entry = open.Status(path);

@@ -26,6 +26,25 @@ public sealed class HostileTreeTests
     }
 
     [Fact]
+    public async Task A_directory_that_systemd_hides_is_reported_instead_of_read_as_empty()
+    {
+        await using var tree = new WatchedTree("my home/*/.ssh/authorized_keys");
+        var key = tree.Write("my home/bob/.ssh/authorized_keys");
+        await tree.StartAsync();
+        await tree.StopAsync();
+        File.Delete(key);
+        var home = tree["my home"].Replace(" ", @"\040", StringComparison.Ordinal);
+        tree.Write("proc/self/mountinfo", $"""
+            90 80 8:1 / / ro,relatime shared:1 - ext4 /dev/sda1 rw
+            91 90 0:25 /systemd/inaccessible/dir {home} ro,nosuid,nodev,noexec shared:2 master:5 - tmpfs tmpfs rw,mode=755
+            """);
+
+        Assert.Equal(["file_not_watched my home"], tree.Summary(await tree.StartAsync()));
+        await Wait.UntilAsync(() => Task.FromResult(tree.Input.Warning is not null), () => "no warning");
+        Assert.Contains("ProtectHome=read-only", tree.Input.Warning, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Pipes_huge_files_and_odd_names_are_reported()
     {
         await using var tree = new WatchedTree();
