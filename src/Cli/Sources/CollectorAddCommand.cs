@@ -92,6 +92,7 @@ internal sealed class CollectorAddCommand
         var text = TextWith(before, name, answers, SecretName);
         var node = EdgeFile.Check(edge.File, text, FailureKind.Invalid);
         if (CollectorOf(node, name).Tenant is { } tenant) CheckTenant(node, tenant);
+        WarnOfOverlaps(node, name, terminal);
         if (!parse.GetValue(_skipTrial)) await TryAsync(edge, before, name, answers, terminal, cancel);
         foreach (var line in LineDiff.Between(before.ReplaceLineEndings("\n"), text.ReplaceLineEndings("\n")))
             terminal.Show($"{line.Sign} {line.Line}");
@@ -116,6 +117,13 @@ internal sealed class CollectorAddCommand
         if (NodeConfig.LoadDomain(node).Domain is not { } domain || domain.Find(node.Id) is not { } self) return;
         if (domain.WhyNotServed(self, tenant) is { } reason)
             throw Failure.Invalid($"--tenant: the edge does not serve it, because {reason}.");
+    }
+
+    private static void WarnOfOverlaps(NodeOptions node, string name, CommandTerminal terminal)
+    {
+        if (CollectorOf(node, name) is not PollerOptions added) return;
+        foreach (var warning in EdgeOptions.Of(node).Inputs.OfType<PollerOptions>().Select(added.DescribeOverlap).OfType<string>())
+            terminal.Say($"Warning: {warning}");
     }
 
     private static CollectorOptions CollectorOf(NodeOptions node, string name) =>

@@ -60,8 +60,8 @@ public readonly record struct ReceiveContext
         : (Known?.WrittenUntil ?? (Replay ? ReceivedWallNanoseconds : null)) is { } end ? end + DayNanoseconds - HalfYearNanoseconds
             : ReceivedWallNanoseconds;
 
-    /// <summary>Gets whether the listener is in mode replay. The time in the line is then the event time.</summary>
-    public bool Replay { get; init; }
+    /// <summary>Gets whether the line's time is the event time, because the input is in mode replay or brings a backlog.</summary>
+    public bool Replay { get => field || Known is { IsBacklog: true }; init; }
 
     /// <summary>Gets whether the time of the event is adjusted later, by the machine that has the <see cref="Zones"/>.</summary>
     public bool DefersTime { get; init; }

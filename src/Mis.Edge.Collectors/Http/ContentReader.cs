@@ -10,6 +10,7 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
 {
     private const int DeferredMax = 50; // So many failures are an outage, during which the feed waits.
     private const int RetriesPerRound = 5;
+    private const int MissesMax = 10; // Content can be listed some minutes before it exists, or never come.
     private const int LinkLengthMax = 2 * 1024;
 
     private readonly FeedContent _content = feed.Content!;
@@ -20,7 +21,7 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
 
     /// <summary>Returns whether an error says that the feed has no subscription.</summary>
     public bool NeedsSubscription(CollectorException failure) =>
-        failure.Message.Contains(_content.NotSubscribedCode, StringComparison.Ordinal);
+        _content.NotSubscribedCodes.Any(code => failure.Message.Contains(code, StringComparison.Ordinal));
 
     public async Task SubscribeAsync(ICollectorSink sink, CancellationToken cancel)
     {
@@ -31,18 +32,18 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
     }
 
     /// <summary>Passes on the records of an item, or defers it, or reports that they are lost.</summary>
-    public async Task ReadAsync(ReadOnlyMemory<byte> item, long created, ICollectorSink sink, CancellationToken cancel)
+    public async Task ReadAsync(FoundRecord item, long created, ICollectorSink sink, CancellationToken cancel)
     {
-        if (JsonSlices.TextOf(item, _content.UrlField) is not { Length: > 0 and <= LinkLengthMax } link)
+        if (JsonSlices.TextOf(item.Text, _content.UrlField) is not { Length: > 0 and <= LinkLengthMax } link)
         {
-            sink.ReportGap($"{feed.Name}: the records of content from {FeedPlanner.Text(created)} are lost: it has no usable URL");
+            ReportLoss(created, "it has no usable URL", sink);
             return;
         }
 
-        var content = new DeferredContent(link, created);
+        var content = new DeferredContent(link, created, item.IsBacklog);
         if (await TryFetchAsync(content, sink, cancel) is not { } failure) return;
-        if (_position.Deferred.Count >= DeferredMax) throw failure;
-        _position.Deferred.Add(content);
+        Defer(content, failure);
+        if (_position.Deferred.Count > DeferredMax) MakeRoom(failure, sink);
         Failure = failure;
     }
 
@@ -54,10 +55,28 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
             var failure = await TryFetchAsync(content, sink, cancel);
             _position.Deferred.Remove(content);
             if (failure is null) positions.MarkChanged();
-            else _position.Deferred.Add(content);
+            else Defer(content, failure);
             Failure = failure ?? Failure;
         }
     }
+
+    private bool IsMissing(CollectorException failure) =>
+        failure.Status == (int)HttpStatusCode.NotFound || failure.Message.Contains(_content.MissingCode, StringComparison.Ordinal);
+
+    private void Defer(DeferredContent content, CollectorException failure) =>
+        _position.Deferred.Add(IsMissing(failure) ? content with { Misses = content.Misses + 1 } : content);
+
+    /// <summary>Gives up the content that was missing most often. Without any, the last is left to the next listing.</summary>
+    private void MakeRoom(CollectorException failure, ICollectorSink sink)
+    {
+        var missing = _position.Deferred.Where(one => one.Misses > 0).MaxBy(one => one.Misses);
+        _position.Deferred.Remove(missing ?? _position.Deferred[^1]);
+        if (missing is null) throw failure;
+        ReportLoss(missing.Created, $"{missing.Link} does not exist, and too much other content waits", sink);
+    }
+
+    private void ReportLoss(long created, string cause, ICollectorSink sink) =>
+        sink.ReportGap($"{feed.Name}: the records of content from {FeedPlanner.Text(created)} are lost: {cause}");
 
     /// <summary>Returns null if the content was passed on or is gone, and otherwise why it must be tried again.</summary>
     private async Task<CollectorException?> TryFetchAsync(DeferredContent content, ICollectorSink sink, CancellationToken cancel)
@@ -71,14 +90,14 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
         catch (CollectorException failure) when (failure.Reason is CollectorFailure.Response or CollectorFailure.Connection)
         {
             if (!IsGone(content, failure)) return failure;
-            sink.ReportGap($"{feed.Name}: the records of content from {FeedPlanner.Text(content.Created)} are lost: {failure.Message}");
+            ReportLoss(content.Created, failure.Message, sink);
             return null;
         }
 
         foreach (var record in items)
         {
             var id = RecordId.Of(record, _content.RecordIds);
-            if (!_position.ContentRecords.Contains(id)) await records.AddAsync(record, id, sink, cancel);
+            if (!_position.ContentRecords.Contains(id)) await records.AddAsync(new(record, id, content.IsBacklog), sink, cancel);
             positions.Remember(_position.ContentRecords, id, content.Created);
         }
 
@@ -88,5 +107,6 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
     private bool IsGone(DeferredContent content, CollectorException failure) =>
         failure.Status == (int)HttpStatusCode.Gone
         || failure.Message.Contains(_content.ExpiredCode, StringComparison.Ordinal)
+        || (IsMissing(failure) && content.Misses + 1 >= MissesMax)
         || client.Clock.Now - content.Created > feed.Retention.TotalSeconds;
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Collectors.Http;
@@ -8,12 +9,13 @@ namespace Massif.Mis.Edge.Collectors.Http;
 /// Reading the whole look-back in every round would exhaust quotas. So most passes look back a twelfth of it, and whenever that much
 /// time has passed, one pass looks back fully from the end of the last that did.
 /// </remarks>
-internal sealed class FeedPlanner(FeedOptions feed, FeedPosition position, TimeSpan history)
+internal sealed partial class FeedPlanner(FeedOptions feed, FeedPosition position, TimeSpan history)
 {
     private const int ShortLookBackDivisor = 12;
     private const int RetentionMarginSeconds = 600; // A request at the very limit would be rejected before its last page.
 
     private readonly long _lookBack = (long)feed.LookBack.TotalSeconds;
+    private long _acceptedFrom; // The earliest start of a period, if the service has named one.
 
     /// <summary>Returns the next pass. Nothing changes, because the service may show that the time was wrong.</summary>
     public FeedPass Plan(long now)
@@ -66,8 +68,25 @@ internal sealed class FeedPlanner(FeedOptions feed, FeedPosition position, TimeS
         if (position.Start is null || read >= OldestKept(now) ||
             (read == position.Start && read >= OldestKept(now) - RetentionMarginSeconds))
             return null;
-        return $"records from {Text(read)} to {Text(OldestKept(now))} may be lost: the service keeps them for {feed.Retention.Days} days";
+        var days = Math.Round(TimeSpan.FromSeconds(now - OldestKept(now)).TotalDays);
+        return $"records from {Text(read)} to {Text(OldestKept(now))} may be lost: the service keeps them for {days} days";
     }
+
+    /// <summary>Returns whether an error names a later start than that of a pass, and plans from there if so.</summary>
+    /// <remarks>Microsoft Graph does that, because its retention depends on the license.</remarks>
+    public bool TryAdoptStart(FeedPass pass, CollectorException failure, long now)
+    {
+        var text = MinimumTime().Match(failure.Message).Groups["time"].Value;
+        if (!DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var minimum)) return false;
+        var start = minimum.ToUnixTimeSeconds();
+        if (start <= pass.Since || start >= now) return false;
+        _acceptedFrom = start;
+        return true;
+    }
+
+    /// <summary>Returns how long a new item with this time may have waited. However old, it appeared after the last look.</summary>
+    public TimeSpan WaitOf(long? time, long now) =>
+        TimeSpan.FromSeconds(now - Math.Max(Math.Min(time ?? 0, now), Math.Max(position.ReadUntil, position.CheckedUntil)));
 
     /// <summary>Returns that a pass cannot look back as far as it should; null if it can.</summary>
     public string? DescribeShortened(FeedPass pass) =>
@@ -78,5 +97,8 @@ internal sealed class FeedPlanner(FeedOptions feed, FeedPosition position, TimeS
 
     public static string Text(long time) => DateTimeOffset.FromUnixTimeSeconds(time).ToString("u", CultureInfo.InvariantCulture);
 
-    private long OldestKept(long now) => Math.Max(0, now - (long)feed.Retention.TotalSeconds + RetentionMarginSeconds);
+    [GeneratedRegex(@"Minimum allowed time for \w+ is (?<time>[0-9/]+(?: [0-9:]+(?: [AP]M)?)?)")]
+    private static partial Regex MinimumTime();
+
+    private long OldestKept(long now) => Math.Max(_acceptedFrom, now - (long)feed.Retention.TotalSeconds + RetentionMarginSeconds);
 }

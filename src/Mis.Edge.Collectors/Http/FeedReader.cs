@@ -10,6 +10,7 @@ internal sealed class FeedReader
     private const int PagesPerRound = 50; // Then the other feeds have their turn.
     private const int CaughtUpSeconds = 60;
 
+    private readonly PollerOptions _options;
     private readonly FeedOptions _feed;
     private readonly ServiceClient _client;
     private readonly PollerPosition _positions;
@@ -22,7 +23,7 @@ internal sealed class FeedReader
 
     public FeedReader(PollerOptions options, FeedOptions feed, ServiceClient client, PollerPosition positions)
     {
-        (_feed, _client, _positions, _position) = (feed, client, positions, positions[feed]);
+        (_options, _feed, _client, _positions, _position) = (options, feed, client, positions, positions[feed]);
         _planner = new(feed, _position, positions.History);
         _records = new(options, feed);
         _content = feed.Content is null ? null : new(feed, client, positions, _records);
@@ -41,19 +42,21 @@ internal sealed class FeedReader
     /// <exception cref="CollectorException">A page or some content could not be read.</exception>
     public async Task<bool> ReadAsync(ICollectorSink sink, CancellationToken cancel)
     {
-        if (_content is not null) await _content.RetryAsync(sink, cancel);
         var isCaughtUp = false;
         try
         {
+            if (_content is not null) await _content.RetryAsync(sink, cancel);
             for (var page = 0; page < PagesPerRound && !isCaughtUp; page++)
             {
                 isCaughtUp = await ReadPageAsync(sink, cancel);
-                await _positions.SaveAsync(sink, cancel);
+                if (!_records.AwaitOlder) await SaveAsync(sink, cancel);
             }
+
+            await SaveAsync(sink, cancel);
         }
         catch (CollectorException failure) when (failure.Reason != CollectorFailure.Disk)
         {
-            await _positions.SaveAsync(sink, cancel); // The records of a page can be good although its link is not.
+            await SaveAsync(sink, cancel); // The records of a page can be good although its link is not.
             throw;
         }
 
@@ -64,6 +67,12 @@ internal sealed class FeedReader
     /// <summary>Returns whether the service objects to the request itself, such as to its times or its cursor.</summary>
     private static bool IsRejected(CollectorException failure) => (HttpStatusCode?)failure.Status
         is HttpStatusCode.BadRequest or HttpStatusCode.NotFound or HttpStatusCode.Gone or HttpStatusCode.UnprocessableEntity;
+
+    private async Task SaveAsync(ICollectorSink sink, CancellationToken cancel)
+    {
+        await _records.ReleaseAsync(sink, cancel);
+        await _positions.SaveAsync(sink, cancel);
+    }
 
     private async Task<bool> ReadPageAsync(ICollectorSink sink, CancellationToken cancel)
     {
@@ -88,7 +97,7 @@ internal sealed class FeedReader
     /// <summary>Requests the first page of the next pass. A trial gets no response from a feed that has no subscription yet.</summary>
     private async Task<(FeedPass Pass, ServiceResponse? Response)> RequestFirstAsync(ICollectorSink sink, CancellationToken cancel)
     {
-        var (mayCorrect, maySubscribe) = (true, true);
+        var (mayCorrect, maySubscribe, mayShorten) = (true, true, true);
         while (true)
         {
             var (pass, corrections) = (_planner.Plan(_client.Clock.Now), _client.Clock.Corrections);
@@ -107,6 +116,11 @@ internal sealed class FeedReader
                 if (sink.IsTrial) return (pass, null);
                 await _content.SubscribeAsync(sink, cancel);
                 maySubscribe = false;
+            }
+            catch (CollectorException failure) when (mayShorten && IsRejected(failure))
+            {
+                if (!_planner.TryAdoptStart(pass, failure, _client.Clock.Now)) throw;
+                mayShorten = false;
             }
         }
     }
@@ -155,8 +169,9 @@ internal sealed class FeedReader
 
             // An ID is kept as long as a request can return it, even if the record's own time says otherwise.
             var keptFrom = _feed.HasCursor ? _client.Clock.Now : time >= pass.Since && time <= pass.Until ? time.Value : pass.Until;
+            var found = new FoundRecord(item, id, _options.IsBacklog(_planner.WaitOf(time, _client.Clock.Now)));
             if (!_position.Items.Contains(id))
-                await (_content is null ? _records.AddAsync(item, id, sink, cancel) : _content.ReadAsync(item, keptFrom, sink, cancel));
+                await (_content is null ? _records.AddAsync(found, sink, cancel) : _content.ReadAsync(found, keptFrom, sink, cancel));
             _positions.Remember(_position.Items, id, keptFrom);
             fingerprint = unchecked((fingerprint ?? 0) + id.Key);
             newest = Math.Max(newest ?? 0, time ?? 0);

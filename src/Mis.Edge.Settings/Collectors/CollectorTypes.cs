@@ -39,6 +39,7 @@ public static class CollectorTypes
             Type = type?.Name ?? "",
             Every = TimeSpan.FromSeconds(every),
             BehindAfter = TimeSpan.FromSeconds(behindAfter),
+            ReplaysBacklog = !entry.Has("mode"),
 
             // A record that is cut is no longer JSON, so rules would not see it.
             Messages = entry.Has("max_message_bytes") ? messages : messages with { BytesMax = MessageOptions.BytesLimitMax },

@@ -36,8 +36,9 @@ public sealed class CollectorAddTests
         await ExpectAsync(2, "already has an input named okta", add);
 
         await ExpectAsync(0, "ActivityFeed.Read", "m365", "--tenant-id", $"{Guid.Empty}", "--identity", "managed", "--skip-trial");
-        await ExpectAsync(
-            0, "AuditLog.Read.All", "entra", "--tenant-id", "a", "--client-id", "b", "--client-secret-file", token, "--skip-trial");
+        string[] entra = ["entra", "--tenant-id", "a", "--client-id", "b", "--client-secret-file", token, "--skip-trial"];
+        await ExpectAsync(0, "^(?!.*twice)", [.. entra, "--logs", "directoryAudits", "--dry-run"]);
+        await ExpectAsync(0, "AuditLog.Read.All.*m365 and entra both collect sign-ins.*twice", entra);
         await ExpectAsync(0, "delegation", "google", "--admin", "a@corp.example", "--key-file", token, "--logs", "login", "--skip-trial");
         await ExpectAsync(
             0, "read:audit_log", "github", "--enterprise", "corp", "--token-file", token, "--every-seconds", "9", "--skip-trial");

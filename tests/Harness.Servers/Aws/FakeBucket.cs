@@ -90,6 +90,7 @@ public sealed class FakeBucket(TimeProvider time)
         var rest = stored.Content.AsMemory(from);
         response.StatusCode = from > 0 ? 206 : 200;
         response.Headers.ETag = stored.Tag;
+        response.GetTypedHeaders().LastModified = stored.Written;
         response.ContentLength = rest.Length;
         return response.Body.WriteAsync(rest[..Math.Min(rest.Length, BytesPerDownload)]).AsTask();
     }

@@ -5,7 +5,7 @@ using Massif.Mis.Edge.Tests.Inputs;
 
 namespace Massif.Mis.Edge.Tests.Collectors;
 
-/// <summary>Feeds that are read by periods, newest record first.</summary>
+/// <summary>Feeds that are read by periods.</summary>
 public sealed class EntraTests : IAsyncLifetime, IDisposable
 {
     private readonly MicrosoftMock _graph = new();
@@ -55,6 +55,52 @@ public sealed class EntraTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Failures_and_a_success_in_one_poll_raise_the_alarm()
+    {
+        for (var i = 0; i < 8; i++) _graph.SignIn($"{i}", _graph.Now.AddSeconds(i - 60));
+        _graph.SignIn("in", _graph.Now, code: 0);
+        await _rig.CatchUpAsync();
+        Assert.Equal(["live"], _rig.GuessingAlarms());
+    }
+
+    [Fact]
+    public async Task A_sign_in_arrives_again_when_its_status_changes()
+    {
+        _graph.SignIn("a", _graph.Now, code: 50074);
+        await _rig.CatchUpAsync();
+        _graph.SignIn("a", _graph.Now, code: 0);
+        await _rig.CatchUpAsync();
+        Assert.Equal("50074 0", _rig.Values("status.errorCode"));
+    }
+
+    [Fact]
+    public async Task Sign_ins_without_a_person_are_read_on_request()
+    {
+        string[] types = ["interactiveUser", "nonInteractiveUser", "servicePrincipal", "managedIdentity"];
+        foreach (var type in types) _graph.SignIn(type, _graph.Now, type: type);
+        await _rig.CatchUpAsync();
+        Assert.Equal(types[0], _rig.Values("id"));
+
+        const string Logs = "logs: [signIns, nonInteractiveSignIns, servicePrincipalSignIns, managedIdentitySignIns]";
+        using var all = new PollerRig(_graph, $"type: entra, {_graph.Keys}, {Logs}", _graph.Secret);
+        await all.CatchUpAsync();
+        Assert.Equal(string.Join(' ', types), all.Values("id"));
+    }
+
+    [Fact]
+    public async Task A_shorter_retention_than_expected_is_a_gap_and_no_stall()
+    {
+        _rig.Options = _rig.Options with { Feeds = [_rig.Options.Feeds[1]] };
+        await _rig.CatchUpAsync();
+        _rig.Pass(TimeSpan.FromDays(10));
+        _graph.KeptFrom = _graph.Now.AddDays(-7);
+        _graph.DeleteUser("b", _graph.KeptFrom.AddHours(1));
+        await _rig.CatchUpAsync();
+        Assert.Equal("b", _rig.Values("id"));
+        Assert.Matches("directoryAudits.*may be lost.* 7 days", Assert.Single(_rig.Gaps.Texts()));
+    }
+
+    [Fact]
     public async Task An_expired_page_link_restarts_its_period_without_loss()
     {
         for (var i = 0; i < 5; i++) _graph.SignIn($"{i}", _graph.Now.AddHours(-4 * i));
@@ -63,7 +109,7 @@ public sealed class EntraTests : IAsyncLifetime, IDisposable
         _rig.Kill();
         _graph.Fault = null;
         await _rig.CatchUpAsync();
-        Assert.Equal("0 1 2 3 4", _rig.Values("id"));
+        Assert.Equal("4 3 2 1 0", _rig.Values("id"));
     }
 
     [Fact]
@@ -102,7 +148,7 @@ public sealed class EntraTests : IAsyncLifetime, IDisposable
             _rig.Pass(TimeSpan.FromMinutes(11));
         }
 
-        Assert.Equal(string.Join(' ', Enumerable.Range(0, 30)), _rig.Values("id"));
+        Assert.Equal(string.Join(' ', Enumerable.Range(0, 30).Reverse()), _rig.Values("id"));
         Assert.Contains("more records than the collector can remember", Assert.Single(_rig.Gaps.Texts()), StringComparison.Ordinal);
     }
 

@@ -19,9 +19,7 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
     private readonly GoogleMock _google = new();
     private readonly PollerRig _rig;
 
-    public GoogleTests() =>
-        _rig = new(
-            _google, $"type: google, url: '{_google.Url}', admin: admin@corp.example, key_file: secret", KeyFile($"{_google.Url}/token"));
+    public GoogleTests() => _rig = RigOf("");
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -37,12 +35,75 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
         _google.Add("2", first.AddSeconds(-1), "logout");
         _google.Add("2", first.AddSeconds(-1), "login_success");
         await _rig.CatchUpAsync();
-        _rig.Pass(TimeSpan.FromMinutes(30));
-        _google.Add("3", first.AddHours(-3), "2sv_disable");
+        _rig.Pass(TimeSpan.FromMinutes(60));
+        _google.Add("3", first.AddHours(-10), "2sv_disable");
         await _rig.CatchUpAsync();
-        Assert.Equal("1 1 2 2 3", _rig.Values("id.uniqueQualifier"));
-        Assert.Equal($"google.workspace login failure alice@corp.example 203.0.113.9 {MockService.Iso(first)}", _rig.Parsed(1));
-        Assert.Equal(1, _google.IssuedTokens);
+        Assert.Equal("2 2 1 1 3", _rig.Values("id.uniqueQualifier"));
+        Assert.Equal($"google.workspace login failure alice@corp.example 203.0.113.9 {MockService.Iso(first)}", _rig.Parsed(3));
+        Assert.Equal(2, _google.IssuedTokens);
+    }
+
+    [Theory]
+    [InlineData(0, 0, "live")]
+    [InlineData(1, 180, "live")] // The service is late.
+    [InlineData(600, 180, "replayed")] // The edge was stopped.
+    public async Task Failures_and_a_success_in_one_poll_raise_the_alarm(int pauseMinutes, int ageMinutes, string alarm)
+    {
+        if (pauseMinutes > 0) await _rig.CatchUpAsync();
+        _rig.Pass(TimeSpan.FromMinutes(pauseMinutes));
+        var success = _google.Now.AddMinutes(-ageMinutes);
+        for (var i = 1; i <= 8; i++) _google.Add($"{i}", success.AddMilliseconds(-100 * i), "login_failure");
+        _google.Add("in", success, "login_success");
+        for (var poll = 0; _rig.Messages.Messages.Count == 0 && poll < 7; poll++)
+        {
+            await _rig.CatchUpAsync();
+            _rig.Pass(TimeSpan.FromMinutes(10));
+        }
+
+        Assert.Equal([alarm], _rig.GuessingAlarms());
+    }
+
+    [Theory]
+    [InlineData(840, "", 0)]
+    [InlineData(840, ", mode: live", 1)]
+    [InlineData(1, "", 1)]
+    public async Task The_downloads_of_a_day_are_no_burst_in_the_first_poll(int everySeconds, string mode, int alarms)
+    {
+        using var rig = RigOf($", logs: [drive]{mode}");
+        _google.PageSize = 40;
+        for (var i = 0; i < 100; i++) _google.Download($"{i}", _google.Now.AddSeconds(-i * everySeconds));
+        await rig.CatchUpAsync();
+        Assert.Equal(100, rig.Messages.Messages.Count);
+        Assert.Equal(alarms, ShippedRuleRun.AlarmsOf("google.yaml", "workspace-files-downloaded", rig.Messages, _google.Now).Count);
+    }
+
+    [Fact]
+    public async Task Records_that_wait_for_older_ones_survive_a_failed_page_and_a_crash()
+    {
+        for (var i = 0; i < 6; i++) _google.Add($"{i}", _google.Now.AddSeconds(-i), "logout");
+        _google.Fault = request => request.Query["pageToken"] == "2" ? new(500, "") : null;
+        await _rig.FailAsync(CollectorFailure.Response, "500");
+        _rig.Kill();
+        using var crash = new CancellationTokenSource();
+        _google.Fault = request =>
+        {
+            if (request.Query["pageToken"] == "4") crash.Cancel();
+            return null;
+        };
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _rig.RoundAsync(crash.Token));
+        _rig.Kill();
+        await _rig.CatchUpAsync();
+        Assert.Equal("1 0 5 4 3 2", _rig.Values("id.uniqueQualifier"));
+    }
+
+    [Fact]
+    public async Task Only_so_many_records_wait_for_older_ones()
+    {
+        var large = new string('x', PollerOptions.HeldBytesMax / 2);
+        for (var i = 0; i < 4; i++) _google.Add($"{i}", _google.Now.AddSeconds(-i), i < 2 ? large : "logout");
+        await _rig.CatchUpAsync();
+        var ids = _rig.Messages.Texts.Select(text => text.Split("\"uniqueQualifier\": \"")[1][0]);
+        Assert.Equal("1032", string.Concat(ids));
     }
 
     [Fact]
@@ -93,6 +154,9 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
     private static string KeyFile(string tokenUrl) => JsonSerializer.Serialize(
         new { type = "service_account", client_email = Account, private_key = Key.ExportPkcs8PrivateKeyPem(), token_uri = tokenUrl });
 
+    private PollerRig RigOf(string more) => new(
+        _google, $"type: google, url: '{_google.Url}', admin: admin@corp.example, key_file: secret{more}", KeyFile($"{_google.Url}/token"));
+
     private sealed class GoogleMock : PeriodMock
     {
         public void Add(string id, DateTimeOffset time, params string[] events) => Store("login", time, $$"""
@@ -103,6 +167,11 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
               "events": [ {{string.Join(" , ", events.Select(name => $"{{\"type\": \"login\", \"name\": \"{name}\"}}"))}} ],
               "ipAddress": "203.0.113.9"
             }
+            """);
+
+        public void Download(string id, DateTimeOffset time) => Store("drive", time, $$"""
+            {"id":{"time":"{{Iso(time)}}","uniqueQualifier":"{{id}}","applicationName":"drive"},"actor":{"email":"alice@corp.example"},
+             "events":[{"name":"download","parameters":[{"name":"doc_id","value":"{{id}}"}]}]}
             """);
 
         protected override MockResponse Respond(MockRequest request)

@@ -41,7 +41,39 @@ public sealed class Microsoft365Tests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task An_outage_of_more_than_a_week_and_a_stopped_subscription_are_reported()
+    public async Task Failures_and_a_success_raise_the_alarm_in_whatever_order_the_content_has_them()
+    {
+        var logins = Enumerable.Range(1, 8).Select(i => MicrosoftMock.Login($"{i}", JustNow.AddSeconds(-i))).ToList();
+        _microsoft.PublishRecords("1", JustNow, [MicrosoftMock.Login("in", JustNow, "UserLoggedIn"), .. logins[..4]]);
+        _microsoft.PublishRecords("2", JustNow, logins[4..]);
+        await _rig.CatchUpAsync();
+        Assert.Equal(["live"], _rig.GuessingAlarms());
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(60)]
+    public async Task Content_that_does_not_exist_becomes_a_gap_and_holds_up_nothing(int count)
+    {
+        _microsoft.PageSize = 100;
+        for (var i = 0; i < count; i++) _microsoft.Publish($"missing{i}", JustNow, $"{i}");
+        _microsoft.Publish("good", JustNow, "a");
+        _microsoft.Fault = request => request.Url.Segments[^1].StartsWith("missing", StringComparison.Ordinal)
+            ? new(404, """{"error":{"code":"AF20050"}}""")
+            : null;
+        _rig.Options = _rig.Options with { Feeds = [_rig.Options.Feeds[^1]] };
+        await _rig.FailAsync(CollectorFailure.Response, "AF20050");
+        Assert.Equal("a", _rig.Values("Id"));
+        Assert.Equal(count > 50, _rig.Gaps.Texts().Any());
+
+        for (var round = 0; await Record.ExceptionAsync(_rig.CatchUpAsync) is CollectorException; round++) Assert.InRange(round, 0, 100);
+        Assert.Contains(_rig.Gaps.Texts(), text => text.Contains("are lost", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("AF20022")]
+    [InlineData("AF20023")]
+    public async Task An_outage_of_more_than_a_week_and_a_stopped_subscription_are_reported(string code)
     {
         _rig.Options = _rig.Options with { Feeds = [_rig.Options.Feeds[^1]] };
         await _rig.CatchUpAsync();
@@ -52,6 +84,7 @@ public sealed class Microsoft365Tests : IAsyncLifetime, IDisposable
         Assert.Matches("Audit.General.*may be lost.*7 days", Assert.Single(_rig.Gaps.Texts()));
 
         _microsoft.Subscriptions.Clear();
+        _microsoft.NotSubscribedCode = code;
         await _rig.CatchUpAsync();
         Assert.Contains("subscription had been stopped", Assert.Single(_rig.Gaps.Texts()), StringComparison.Ordinal);
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Massif.Mis.Edge.Tests.Collectors;
@@ -15,24 +16,33 @@ internal sealed class MicrosoftMock : PeriodMock
 
     public HashSet<string> Subscriptions { get; } = [];
 
+    /// <summary>Gets or sets the error for a log without a subscription.</summary>
+    public string NotSubscribedCode { get; set; } = "AF20022";
+
+    /// <summary>Gets or sets the earliest start of a period that Graph accepts.</summary>
+    public DateTimeOffset KeptFrom { get; set; }
+
     public string Keys => $"url: '{Url}', login_url: '{Url}', tenant_id: {Tenant}, client_id: app, client_secret_file: secret";
 
+    public static string Login(string id, DateTimeOffset time, string operation = "UserLoginFailed") => $$"""
+        {"CreationTime":"{{time.UtcDateTime:s}}","Id":"{{id}}","Operation":"{{operation}}","RecordType":15,
+         "ResultStatus":"Success","Workload":"AzureActiveDirectory","ClientIP":"203.0.113.9","UserId":"alice@corp.example"}
+        """;
+
     /// <summary>Publishes a blob with a failed sign-in for each ID.</summary>
-    public void Publish(string blob, DateTimeOffset created, params string[] ids)
+    public void Publish(string blob, DateTimeOffset created, params string[] ids) =>
+        PublishRecords(blob, created, ids.Select(id => Login(id, created)));
+
+    public void PublishRecords(string blob, DateTimeOffset created, IEnumerable<string> records)
     {
-        _blobs[blob] = (created, [.. ids.Select(Login)]);
+        _blobs[blob] = (created, [.. records]);
         var item = $$"""{"contentId":"{{blob}}","contentUri":"{{Url}}{{Feed}}/audit/{{blob}}","contentCreated":"{{Iso(created)}}"}""";
         Store("Audit.General", created, item);
-
-        string Login(string id) => $$"""
-            {"CreationTime":"{{created.UtcDateTime:s}}","Id":"{{id}}","Operation":"UserLoginFailed","RecordType":15,
-             "ResultStatus":"Success","Workload":"AzureActiveDirectory","ClientIP":"203.0.113.9","UserId":"alice@corp.example"}
-            """;
     }
 
-    public void SignIn(string id, DateTimeOffset time) => Store("signIns", time, $$$"""
+    public void SignIn(string id, DateTimeOffset time, int code = 50126, string type = "interactiveUser") => Store(type, time, $$$"""
         {"id":"{{{id}}}","createdDateTime":"{{{Iso(time)}}}","userPrincipalName":"alice@corp.example","ipAddress":"203.0.113.9",
-         "appDisplayName":"Office","conditionalAccessStatus":"notApplied","status":{"errorCode":50126}}
+         "appDisplayName":"Office","conditionalAccessStatus":"notApplied","status":{"errorCode":{{{code}}} }}
         """);
 
     public void DeleteUser(string id, DateTimeOffset time) => Store("directoryAudits", time, $$$"""
@@ -48,8 +58,9 @@ internal sealed class MicrosoftMock : PeriodMock
         return (request.Method, path) switch
         {
             ("POST", $"{Feed}/subscriptions/start") => Subscriptions.Add(log) ? new(200, "{}") : Error(400, "AF20024"),
-            ("GET", $"{Feed}/subscriptions/content") => Subscriptions.Contains(log) ? ListContent(request, log) : Error(400, "AF20022"),
-            _ when path.StartsWith("/v1.0/auditLogs/", StringComparison.Ordinal) => ListGraph(request, request.Url.Segments[^1]),
+            ("GET", $"{Feed}/subscriptions/content") =>
+                Subscriptions.Contains(log) ? ListContent(request, log) : Error(400, NotSubscribedCode),
+            ("GET", "/beta/auditLogs/signIns" or "/v1.0/auditLogs/directoryAudits") => ListGraph(request, request.Url.Segments[^1]),
             _ when !_blobs.TryGetValue(request.Url.Segments[^1], out _) => Error(404, "AF20050"),
             _ when _blobs[request.Url.Segments[^1]].Created < Now.AddDays(-7) => Error(400, "AF20051"),
             _ => MockResponse.List(_blobs[request.Url.Segments[^1]].Records),
@@ -77,8 +88,17 @@ internal sealed class MicrosoftMock : PeriodMock
     private MockResponse ListGraph(MockRequest request, string log)
     {
         var field = log == "signIns" ? "createdDateTime" : "activityDateTime";
-        var period = Regex.Match(request.Query["$filter"] ?? "", $@"^{field} ge (\S+Z) and {field} le (\S+Z)$").Groups;
-        var (records, next) = Page(log, period[1].Value, period[2].Value, request.Query["$skiptoken"], isNewestFirst: true);
+        var pattern = $@"^{field} ge (\S+Z) and {field} le (\S+Z)(?: and signInEventTypes/any\(t: t eq '(\w+)'\))?$";
+        var filter = Regex.Match(request.Query["$filter"] ?? "", pattern).Groups;
+        if (ParseTime(filter[1].Value) < KeptFrom)
+        {
+            var minimum = KeptFrom.ToString("M/d/yyyy h:mm:ss tt", CultureInfo.InvariantCulture);
+            return Error(400, "UnknownError", $"Out of range. (Parameter 'Minimum allowed time for {field} is {minimum}')");
+        }
+
+        if (log == "signIns") log = filter[3].Success ? filter[3].Value : "interactiveUser";
+        var isNewestFirst = request.Query["$orderby"] != $"{field} asc";
+        var (records, next) = Page(log, filter[1].Value, filter[2].Value, request.Query["$skiptoken"], isNewestFirst);
         var link = next is null ? "" : $"\"@odata.nextLink\":\"{LinkWith(request, "$skiptoken", next)}\",";
         return new(200, $$"""{"@odata.context":"{{Url}}/v1.0/$metadata",{{link}}"value":[{{string.Join(',', records)}}]}""");
     }

@@ -34,7 +34,7 @@ internal sealed class PollerRig : IDisposable
 
     public ManualTime Time { get; } = new();
 
-    public MessageSink Messages { get; } = new();
+    public MessageSink Messages { get; } = new() { HasMarks = false };
 
     public InputGaps Gaps { get; } = new();
 
@@ -88,6 +88,9 @@ internal sealed class PollerRig : IDisposable
 
     /// <summary>Returns a field of each record so far, separated by blanks.</summary>
     public string Values(string field) => string.Join(' ', Messages.Messages.Select(message => JsonSlices.TextOf(message.Bytes, field)));
+
+    /// <summary>Returns the alarms of the shipped rule for a login after failed ones, if all records so far arrive at once.</summary>
+    public List<string> GuessingAlarms() => ShippedRuleRun.AlarmsOf("authentication.yaml", "login-after-guessing", Messages, _service.Now);
 
     /// <summary>Returns the dataset, action, outcome, user, address and time that the edge finds in a record.</summary>
     public string Parsed(int index)

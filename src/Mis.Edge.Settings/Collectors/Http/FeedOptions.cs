@@ -45,10 +45,16 @@ public sealed record NextPage(NextPageKind Kind, string Source = "", string Para
 /// <param name="UrlField">The field of an item that has the URL of its content, a list of records.</param>
 /// <param name="RecordIds">The fields that identify a record.</param>
 /// <param name="Subscribe">The URL to which a POST starts the subscription.</param>
-/// <param name="NotSubscribedCode">The code in the error that a request without a subscription gets.</param>
+/// <param name="NotSubscribedCodes">The codes in the errors that a request without an enabled subscription gets.</param>
 /// <param name="ExpiredCode">The code in the error for content that the service has deleted.</param>
+/// <param name="MissingCode">The code in the error for content that does not exist.</param>
 public sealed record FeedContent(
-    string UrlField, IReadOnlyList<string> RecordIds, string Subscribe, string NotSubscribedCode, string ExpiredCode);
+    string UrlField,
+    IReadOnlyList<string> RecordIds,
+    string Subscribe,
+    IReadOnlyList<string> NotSubscribedCodes,
+    string ExpiredCode,
+    string MissingCode);
 
 /// <summary>One list of records in JSON. The name of a field has dots between the names of nested objects.</summary>
 /// <param name="Name">Unique in its collector.</param>
@@ -78,6 +84,9 @@ public sealed record FeedOptions(string Name, string Request)
 
     /// <summary>Gets the field with the time by which the service selects records; empty if there is none.</summary>
     public string Time { get; init; } = "";
+
+    /// <summary>Gets the field whose text sorts records by time; empty if they are passed on in the order of the service.</summary>
+    public string SortBy { get; init; } = "";
 
     /// <summary>Gets the field with a list of several events, each of which gets its own copy of the record; empty for none.</summary>
     public string SplitAt { get; init; } = "";

@@ -31,9 +31,10 @@ internal static class GoogleDefinition
             MayOmitRecords = true,
             Ids = ["id.time", "id.uniqueQualifier", "events"],
             Time = "id.time",
+            SortBy = "id.time",
             SplitAt = "events",
             Next = new(NextPageKind.Token, "nextPageToken", "pageToken"),
-            LookBack = TimeSpan.FromHours(4),
+            LookBack = TimeSpan.FromHours(log is "login" or "admin" ? 12 : 4),
             Retention = TimeSpan.FromDays(180),
         };
     }

@@ -6,13 +6,24 @@ namespace Massif.Mis.Edge.Settings;
 internal static class MicrosoftDefinitions
 {
     private const string SignIns = "signIns";
+    private const string DirectoryActivity = "Audit.AzureActiveDirectory";
+    private const string Audits = "directoryAudits";
+
+    // The logs of sign-ins, with their values of signInEventTypes.
+    private static readonly Dictionary<string, string> SignInTypes = new()
+    {
+        [SignIns] = "interactiveUser",
+        ["nonInteractiveSignIns"] = "nonInteractiveUser",
+        ["servicePrincipalSignIns"] = "servicePrincipal",
+        ["managedIdentitySignIns"] = "managedIdentity",
+    };
 
     public static PollerOptions ReadActivity(string name, YamlMap entry)
     {
         var url = CollectorOptions.ReadUrl(entry, "url", required: false) ?? new("https://manage.office.com");
         var tenant = entry.Value("tenant_id", text => Guid.TryParseExact(text, "D", out _) ? text : null, "a GUID") ?? "";
         var root = $"{url.GetLeftPart(UriPartial.Path).TrimEnd('/')}/api/v1.0/{tenant}/activity/feed/subscriptions";
-        string[] usual = ["Audit.AzureActiveDirectory", "Audit.Exchange", "Audit.SharePoint", "Audit.General"];
+        string[] usual = [DirectoryActivity, "Audit.Exchange", "Audit.SharePoint", "Audit.General"];
         var feeds = PollerOptions.ReadLogs(entry, usual, ["DLP.All"]).Select(log => ActivityFeed(root, log, tenant));
         return new PollerOptions(name, url, ReadCredentials(entry, url, tenant), [.. feeds]) { App = "m365" }.WithCommonKeys(entry);
     }
@@ -21,9 +32,23 @@ internal static class MicrosoftDefinitions
     {
         var url = CollectorOptions.ReadUrl(entry, "url", required: false) ?? new("https://graph.microsoft.com");
         var tenant = PollerOptions.ReadWord(entry, "tenant_id") ?? "";
-        var feeds = PollerOptions.ReadLogs(entry, [SignIns, "directoryAudits"], []).Select(log => GraphFeed(url, log));
+        var root = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
+        var feeds = PollerOptions.ReadLogs(entry, [SignIns, Audits], [.. SignInTypes.Keys.Except([SignIns])])
+            .Select(log => log == Audits ? GraphFeed(log, $"{root}/v1.0/auditLogs/{Audits}", "activityDateTime") : SignInFeed(root, log));
         return new PollerOptions(name, url, ReadCredentials(entry, url, tenant), [.. feeds]) { App = "entra" }.WithCommonKeys(entry);
     }
+
+    /// <inheritdoc cref="PollerOptions.DescribeOverlap" />
+    public static string? DescribeOverlap(PollerOptions one, PollerOptions other)
+    {
+        var (activity, entra) = one.Type == "m365" ? (one, other) : (other, one);
+        if (!Reads(activity, "m365", DirectoryActivity) || !Reads(entra, "entra", SignIns) || one.Tenant != other.Tenant) return null;
+        return $"{activity.Name} and {entra.Name} both collect sign-ins, which rules count twice if they are of one directory. "
+            + $"Leave {DirectoryActivity} out of the logs of {activity.Name}.";
+    }
+
+    private static bool Reads(PollerOptions options, string type, string log) =>
+        options.Type == type && options.Feeds.Any(feed => feed.Name == log);
 
     private static FeedOptions ActivityFeed(string root, string log, string tenant)
     {
@@ -33,18 +58,32 @@ internal static class MicrosoftDefinitions
             TimeFormat = RequestTimeFormat.IsoPlain,
             Ids = ["contentId"],
             Time = "contentCreated",
+            SortBy = "CreationTime",
             Next = new(NextPageKind.Header, "NextPageUri"),
             LookBack = TimeSpan.FromHours(4),
             Retention = TimeSpan.FromDays(7),
-            Content = new("contentUri", ["Id"], $"{root}/start?{query}", NotSubscribedCode: "AF20022", ExpiredCode: "AF20051"),
+            Content = new(
+                "contentUri",
+                ["Id"],
+                $"{root}/start?{query}",
+                NotSubscribedCodes: ["AF20022", "AF20023"],
+                ExpiredCode: "AF20051",
+                MissingCode: "AF20050"),
         };
     }
 
-    private static FeedOptions GraphFeed(Uri url, string log)
+    /// <summary>Version 1.0 has only interactive sign-ins, and lacks their protocol, user agent and authentication requirement.</summary>
+    private static FeedOptions SignInFeed(string root, string log)
     {
-        var time = log == SignIns ? "createdDateTime" : "activityDateTime";
-        var filter = $"{time}%20ge%20{FeedOptions.Since}%20and%20{time}%20le%20{FeedOptions.Until}";
-        return new(log, $"{url.GetLeftPart(UriPartial.Path).TrimEnd('/')}/v1.0/auditLogs/{log}?$filter={filter}&$top=500")
+        var condition = $" and signInEventTypes/any(t: t eq '{SignInTypes[log]}')";
+        var feed = GraphFeed(log, $"{root}/beta/auditLogs/signIns", "createdDateTime", condition);
+        return feed with { Ids = ["id", "status.errorCode"] }; // The status of a sign-in changes until its last step.
+    }
+
+    private static FeedOptions GraphFeed(string log, string address, string time, string condition = "")
+    {
+        var query = $"$filter={time} ge {FeedOptions.Since} and {time} le {FeedOptions.Until}{condition}&$orderby={time} asc&$top=500";
+        return new(log, $"{address}?{query.Replace(" ", "%20", StringComparison.Ordinal)}")
         {
             Records = "value",
             Ids = ["id"],

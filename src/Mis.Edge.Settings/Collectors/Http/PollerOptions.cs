@@ -14,6 +14,9 @@ public sealed partial record PollerOptions(string Name, Uri Url, PollerCredentia
     /// <summary>Most record IDs that a collector remembers. Its position then stays within the 4 MiB that a pair replicates.</summary>
     public const int RememberedIdsMax = 200_000;
 
+    /// <summary>Most bytes of records that wait for older ones: about 10,000, far more than a poll has without a backlog.</summary>
+    public const int HeldBytesMax = 16 * Mebibyte;
+
     private const int Mebibyte = 1024 * 1024;
     private const int BytesPerId = 128; // In a table, and in the position while it is written.
     private const int FeedsMax = 32;
@@ -44,10 +47,17 @@ public sealed partial record PollerOptions(string Name, Uri Url, PollerCredentia
 
     /// <inheritdoc />
     /// <remarks>A list of content and one piece of it are in memory together, and a buffer doubles while it grows.</remarks>
-    public override long MemoryBytes => (3L * PageBytesMax) + ((long)RememberedIdsMax * BytesPerId);
+    public override long MemoryBytes => (3L * PageBytesMax) + HeldBytesMax + ((long)RememberedIdsMax * BytesPerId);
 
     /// <summary>Gets the address that stands for one that is reported as an error.</summary>
     internal static Uri NoUrl { get; } = new("https://invalid.invalid");
+
+    /// <summary>Returns a warning if another collector fetches the same events in another form; otherwise null.</summary>
+    public string? DescribeOverlap(PollerOptions other)
+    {
+        ArgumentNullException.ThrowIfNull(other);
+        return MicrosoftDefinitions.DescribeOverlap(this, other);
+    }
 
     /// <summary>Reads a name that becomes part of a URL; null if it is missing or wrong.</summary>
     internal static string? ReadWord(YamlMap entry, string key, bool required = true) =>
