@@ -24,22 +24,22 @@
 - name: The horizon follows the newest object without a margin
   patches:
     - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
-      find: '_sweep.CompleteUntil - AppearanceDelayMax'
-      replace: '_sweep.CompleteUntil - (AppearanceDelayMax * 0)'
+      find: 'sweep.CompleteUntil - AppearanceDelayMax'
+      replace: 'sweep.CompleteUntil - (AppearanceDelayMax * 0)'
   test: S3ListingTests.The_position_stays_small_and_still_admits_a_replica_with_an_old_time
 
 - name: The horizon follows the clock of the edge
   patches:
     - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
-      find: 'options.Lateness), _newest)'
-      replace: 'options.Lateness), time.GetUtcNow())'
+      find: 'from), _newest)'
+      replace: 'from), time.GetUtcNow())'
   test: S3ListingTests.A_clock_that_runs_ahead_of_the_store_skips_nothing
 
-- name: The horizon passes an unread object
+- name: An unread object behind the horizon counts as read
   patches:
-    - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
-      find: 'AppearanceDelayMax, _sweep.OldestUnread)'
-      replace: 'AppearanceDelayMax, DateTimeOffset.MaxValue)'
+    - file: src/Mis.Edge.Collectors/S3/ListingPosition.cs
+      find: ' && !IsUnread(one);'
+      replace: ';'
   test: S3ListingTests.A_denied_object_delays_no_other_and_is_read_when_it_is_allowed_weeks_later
 
 - name: The start of a listing is not saved
@@ -83,3 +83,52 @@
       find: 'bucket != options.Bucket'
       replace: 'bucket.Length == 0'
   test: S3QueueTests.A_message_that_is_not_for_the_collector_is_reported_and_neither_followed_nor_deleted
+
+- name: An unread object holds the horizon back
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
+      find: 'else if (!_position.IsUnread(one)) '
+      replace: 'else '
+  test: S3ListingTests.A_denied_object_does_not_make_the_position_grow_and_is_reported_after_a_month
+
+- name: An unread object is never given up
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
+      find: '<= RetryPeriod)'
+      replace: '<= RetryPeriod * 100)'
+  test: S3ListingTests.A_denied_object_does_not_make_the_position_grow_and_is_reported_after_a_month
+
+- name: A date in the prefix hides the keys below it
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/BucketScan.cs
+      find: ', options.Prefix.Length);'
+      replace: ');'
+  test: S3ListingTests.A_date_in_the_prefix_delays_nothing
+
+- name: The date of an outer folder hides the keys below it
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/KeyDates.cs
+      find: 'dates.LastOrDefault('
+      replace: 'dates.FirstOrDefault('
+  test: S3ListingTests.A_date_in_an_outer_folder_delays_nothing
+
+- name: The horizon passes objects that only a full sweep finds
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
+      find: ' && _position.IsCrowded'
+      replace: ''
+  test: S3ListingTests.A_date_that_is_no_day_of_writing_hides_nothing_even_after_an_outage
+
+- name: A full sweep jumps over earlier days
+  patches:
+    - file: src/Mis.Edge.Collectors/S3/BucketLister.cs
+      find: 'DateTimeOffset.MinValue'
+      replace: '_position.Horizon'
+  test: S3ListingTests.A_date_that_is_no_day_of_writing_hides_nothing_even_after_an_outage
+
+- name: A large position does not reach the partner
+  patches:
+    - file: src/Mis.Edge/Pairs/PairedFiles.cs
+      find: '8 * 1024 * 1024'
+      replace: '4 * 1024 * 1024'
+  test: PairedPositionTests.The_largest_position_of_a_bucket_reaches_the_partner

@@ -5,8 +5,9 @@ namespace Massif.Mis.Edge.Collectors.S3;
 /// <summary>Finds new objects by listing a bucket.</summary>
 /// <remarks>
 /// Neither keys nor times arrive in order, so it remembers each recent object. A frequent search lists the newest day. A slow sweep
-/// lists the earlier days for late objects, and only a complete sweep moves the horizon behind which objects are forgotten. Both go by
-/// the store's times, so that a wrong clock at the edge skips nothing.
+/// lists the earlier days for late objects. A date in a key need not be the day of writing, so a rare full sweep jumps over no day. Only
+/// that moves the horizon behind which objects are forgotten, unless room is short. All go by the store's times, so that a wrong clock
+/// at the edge skips nothing.
 /// </remarks>
 internal sealed class BucketLister(S3CollectorOptions options, AwsConnection connection, ObjectReader reader, TimeProvider time)
     : IObjectFinder
@@ -19,6 +20,10 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
     private static readonly TimeSpan SearchPagePause = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan SweepPagePause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan FullSweepInterval = TimeSpan.FromHours(6);
+
+    // Long enough to repair a permission. Unread objects take room in the position, so they cannot wait forever.
+    private static readonly TimeSpan RetryPeriod = TimeSpan.FromDays(30);
 
     // The last objects of a day are written shortly after midnight.
     private static readonly TimeSpan UsualDelay = TimeSpan.FromHours(2);
@@ -27,22 +32,23 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
     private static readonly TimeSpan AppearanceDelayMax = TimeSpan.FromDays(3);
 
     private readonly FailedObjects _failed = new();
+    private readonly Sweep _recentSweep = new(SweepInterval);
+    private readonly Sweep _fullSweep = new(FullSweepInterval) { Began = time.GetTimestamp() };
     private ListingPosition _position = null!;
     private DateTimeOffset _newest;
     private Pass? _search;
-    private Pass? _sweep;
-    private long? _sweepBegan;
-    private long? _sweepPaidUntil;
     private int _unsaved;
 
     public async Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel)
     {
-        if (_position is null) await StartAsync(sink, cancel);
+        _position ??= await StartAsync(sink, cancel);
         try
         {
             await _failed.RetryAsync(one => ReadAsync(one, sink, cancel));
             var isComplete = await SearchAsync(sink, cancel);
-            await SweepAsync(sink, cancel);
+            var recent = await SweepAsync(_recentSweep, _position.Horizon - options.Lateness, sink, cancel);
+            if (recent is not null && _position.IsCrowded) MoveHorizon(recent, sink);
+            if (await SweepAsync(_fullSweep, DateTimeOffset.MinValue, sink, cancel) is { } full) MoveHorizon(full, sink);
             if (isComplete) _failed.ThrowIfAny();
             await SaveChangesAsync(sink, cancel);
             return isComplete;
@@ -56,7 +62,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
 
     private static DateTimeOffset Min(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
 
-    private async Task StartAsync(ICollectorSink sink, CancellationToken cancel)
+    private async Task<ListingPosition> StartAsync(ICollectorSink sink, CancellationToken cancel)
     {
         var source = $"{options.Bucket}/{options.Prefix}";
         var saved = sink.ReadPosition();
@@ -69,7 +75,8 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
                 sink.ReportGap($"the saved position is damaged or of another bucket or prefix; reading from {position.Horizon:u}");
         }
 
-        (_position, _newest) = (position, position.SearchFrom);
+        _newest = position.SearchFrom;
+        return position;
     }
 
     /// <summary>Returns whether the search has reached the end of the bucket.</summary>
@@ -88,22 +95,33 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         return true;
     }
 
-    private async Task SweepAsync(ICollectorSink sink, CancellationToken cancel)
+    /// <summary>Returns the pass that has ended in this round, if any.</summary>
+    private async Task<Pass?> SweepAsync(Sweep sweep, DateTimeOffset from, ICollectorSink sink, CancellationToken cancel)
     {
-        if (_sweep is null)
+        if (sweep.Pass is null)
         {
-            if (_sweepBegan is { } began && time.GetElapsedTime(began) < SweepInterval) return;
-            _sweepBegan = time.GetTimestamp();
-            _sweep = new(new(options, connection, _position.Horizon - options.Lateness), _newest);
+            if (sweep.Began is { } began && time.GetElapsedTime(began) < sweep.Interval) return null;
+            sweep.Began = time.GetTimestamp();
+            sweep.Pass = new(new(options, connection, from), _newest);
         }
 
-        var pages = _sweepPaidUntil is { } paid ? (int)Math.Min(time.GetElapsedTime(paid) / SweepPagePause, PagesPerRound) : PagesPerRound;
-        if (pages > 0) _sweepPaidUntil = time.GetTimestamp();
-        for (; pages > 0 && !_sweep.HasEnded; pages--) await ReadPageAsync(_sweep, sink, cancel);
-        if (!_sweep.HasEnded) return;
-        _position.Advance(Min(_sweep.CompleteUntil - AppearanceDelayMax, _sweep.OldestUnread));
-        _sweep = null;
+        var pass = sweep.Pass;
+        var pages = sweep.PaidUntil is { } paid ? (int)Math.Min(time.GetElapsedTime(paid) / SweepPagePause, PagesPerRound) : PagesPerRound;
+        if (pages > 0) sweep.PaidUntil = time.GetTimestamp();
+        for (; pages > 0 && !pass.HasEnded; pages--) await ReadPageAsync(pass, sink, cancel);
+        if (!pass.HasEnded) return null;
+        sweep.Pass = null;
         _unsaved++;
+        return pass;
+    }
+
+    private void MoveHorizon(Pass sweep, ICollectorSink sink)
+    {
+        _position.Advance(Min(sweep.CompleteUntil - AppearanceDelayMax, sweep.OldestWithoutRoom));
+
+        // An object that is still listed was given up long before this, by its name.
+        var vanished = _position.ForgetUnread(time.GetUtcNow() - (2 * RetryPeriod));
+        if (vanished > 0) sink.ReportGap($"objects that could not be read and are no longer listed: {vanished}; their records are missing");
     }
 
     /// <summary>Reads the new objects of the next page. After a failure, the next call continues with the same object.</summary>
@@ -120,7 +138,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         {
             if (!IsKnown(one) && await ReadAsync(one, sink, cancel) is { } failure) _failed.Add(one, failure);
             if (_position.Has(one)) _position.Add(one);
-            else pass.OldestUnread = Min(pass.OldestUnread, one.Written);
+            else if (!_position.IsUnread(one)) pass.OldestWithoutRoom = Min(pass.OldestWithoutRoom, one.Written);
             if (one.Written > _newest) _newest = Min(one.Written, time.GetUtcNow());
             pass.Listed.Dequeue();
         }
@@ -128,13 +146,15 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
 
     private bool IsKnown(ListedObject one) => _position.Has(one) || _failed.Has(one);
 
-    /// <summary>Returns why an object must be tried again later; null if it is read.</summary>
+    /// <summary>Returns why an object must be tried again later; null if it is read or given up.</summary>
     private async Task<CollectorException?> ReadAsync(ListedObject one, ICollectorSink sink, CancellationToken cancel)
     {
-        if (_position.IsFull)
+        if (_position.IsFull && !_position.IsUnread(one))
         {
-            var text = $"the bucket has more than {ListingPosition.ObjectsMax} recent objects; set queue_url, or a longer prefix";
-            return new(CollectorFailure.Response, text);
+            var advice = _position.UnreadCount > ListingPosition.ObjectsMax / 10
+                ? $"{_position.UnreadCount} of them cannot be read; check their permissions"
+                : "set queue_url, or a longer prefix";
+            return new(CollectorFailure.Response, $"the bucket has more than {ListingPosition.ObjectsMax} recent objects; {advice}");
         }
 
         try
@@ -143,7 +163,10 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         }
         catch (CollectorException failure) when (ObjectReader.MayConcernOneObject(failure) && !sink.IsTrial)
         {
-            return failure;
+            var now = time.GetUtcNow();
+            if (now - _position.AddUnread(one, now) <= RetryPeriod) return failure;
+            var url = $"s3://{options.Bucket}/{one.Name.Key}";
+            sink.ReportGap($"{url} could not be read for {RetryPeriod.Days} days, so its records are missing: {failure.Message}");
         }
 
         _position.Add(one);
@@ -157,6 +180,16 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         _unsaved = 0;
     }
 
+    /// <summary>A slow pass that is repeated, with the timestamps that pace it.</summary>
+    private sealed record Sweep(TimeSpan Interval)
+    {
+        public Pass? Pass { get; set; }
+
+        public long? Began { get; set; }
+
+        public long? PaidUntil { get; set; }
+    }
+
     /// <summary>A scan and its progress.</summary>
     /// <param name="Scan">Lists the objects.</param>
     /// <param name="CompleteUntil">A time that the store had reached before the scan began.</param>
@@ -165,7 +198,8 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         /// <summary>Gets the rest of the current page.</summary>
         public Queue<ListedObject> Listed { get; } = new();
 
-        public DateTimeOffset OldestUnread { get; set; } = DateTimeOffset.MaxValue;
+        /// <summary>Gets or sets the time of the oldest object that a full position could not take.</summary>
+        public DateTimeOffset OldestWithoutRoom { get; set; } = DateTimeOffset.MaxValue;
 
         /// <summary>Gets or sets how many pages had nothing new.</summary>
         public int IdlePages { get; set; }

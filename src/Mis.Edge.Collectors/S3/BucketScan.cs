@@ -68,7 +68,9 @@ internal sealed class BucketScan(S3CollectorOptions options, AwsConnection conne
         _token = nextToken;
         if (lastKey is null) return true;
         _after = lastKey;
-        var target = ObjectName.DigestFolderOf(lastKey) is { } digests ? KeyDates.After(digests) : KeyDates.SkipTo(lastKey, _firstDay);
+        var target = ObjectName.DigestFolderOf(lastKey) is { } digests
+            ? KeyDates.After(digests)
+            : KeyDates.SkipTo(lastKey, _firstDay, options.Prefix.Length);
         if (target is not null && IsAfter(target, lastKey)) (_after, _token) = (target, null);
         return true;
     }

@@ -7,10 +7,14 @@ namespace Massif.Mis.Edge.Collectors.S3;
 internal static partial class KeyDates
 {
     /// <summary>Returns where a listing finds a day in the series to which a key belongs; null unless the key has an earlier day.</summary>
-    public static string? SkipTo(string key, DateOnly day)
+    /// <param name="key">The key. Its day is the last date of its folders, or else the first in its name.</param>
+    /// <param name="day">The day to find.</param>
+    /// <param name="prefixLength">How much of the key all listed keys share. A date there says nothing about their days.</param>
+    public static string? SkipTo(string key, DateOnly day, int prefixLength = 0)
     {
-        var date = Date().Match(key);
-        if (!date.Success) return null;
+        var dates = Date().Matches(key, Math.Min(prefixLength, key.Length));
+        var date = dates.LastOrDefault(one => one.Index < key.LastIndexOf('/')) ?? dates.FirstOrDefault();
+        if (date is null) return null;
         var format = date.Value[4] switch
         {
             '/' => "yyyy'/'MM'/'dd'/'",

@@ -14,7 +14,10 @@ namespace Massif.Mis.Edge.Pairs;
 /// <param name="logger">The log of the node.</param>
 internal sealed partial class PairedFiles(string directory, Func<IEnumerable<string>> inputs, Func<bool> holdsTurn, ILogger logger)
 {
-    private const int BytesMax = 4 * 1024 * 1024;
+    // The largest position of a collector fits, and a frame between the machines has twice as much.
+    private const int BytesMax = 8 * 1024 * 1024;
+
+    private readonly HashSet<string> _tooLarge = [];
     private readonly Dictionary<string, DateTime> _sent = [];
     private int _ticks;
 
@@ -27,8 +30,15 @@ internal sealed partial class PairedFiles(string directory, Func<IEnumerable<str
         {
             var home = Path.Combine(directory, input);
             if (!Directory.Exists(home)) continue;
-            foreach (var file in new DirectoryInfo(home).EnumerateFiles().Where(one => one.Extension != ".new" && one.Length <= BytesMax))
+            foreach (var file in new DirectoryInfo(home).EnumerateFiles().Where(one => one.Extension != ".new"))
             {
+                if (file.Length > BytesMax)
+                {
+                    if (_tooLarge.Add(file.FullName)) partner.Log(TooLarge(input, file), isError: true);
+                    continue;
+                }
+
+                _tooLarge.Remove(file.FullName);
                 if (_sent.GetValueOrDefault(file.FullName) == file.LastWriteTimeUtc) continue;
                 _sent[file.FullName] = file.LastWriteTimeUtc;
                 if (Read(file.FullName) is { } bytes) partner.Send(PairMessageKind.File, 0, Message(input, file.Name, bytes));
@@ -49,6 +59,10 @@ internal sealed partial class PairedFiles(string directory, Func<IEnumerable<str
             LogFailure(logger, name, input, failure.Message);
         }
     }
+
+    private static string TooLarge(string input, FileInfo file) =>
+        $"{file.Name} of the input {input} has {file.Length} bytes, and at most {BytesMax} are sent to the partner: "
+        + "if that takes over, it reads again from an older position";
 
     private static byte[]? Read(string path)
     {

@@ -121,6 +121,82 @@ public sealed class S3ListingTests : S3Rig
     }
 
     [Fact]
+    public async Task A_denied_object_does_not_make_the_position_grow_and_is_reported_after_a_month()
+    {
+        await DenyAsync();
+        for (var day = 1; day <= 30; day++)
+        {
+            Time.Advance(Day);
+            Bucket.Put($"b{day}", $"{day}");
+            await FailsAsync(CollectorFailure.Authorization, "s3://logs/a");
+            if (day == 20) Restart();
+        }
+
+        Assert.InRange(Position!.Length, 1, 200);
+        Assert.Empty(Gaps);
+        await CollectAfterAsync(Day);
+        Restart();
+        await CollectAsync();
+        Assert.Contains("s3://logs/a could not be read for 30 days", Assert.Single(Gaps), StringComparison.Ordinal);
+        Assert.Equal(30, Stored.Count());
+    }
+
+    [Fact]
+    public async Task A_denied_object_that_vanishes_during_a_restart_is_reported()
+    {
+        await DenyAsync();
+        Restart();
+        Bucket.Listing = "<R><IsTruncated>false</IsTruncated></R>";
+        await CollectAfterAsync(61 * Day);
+        await CollectAfterAsync(Day);
+        Assert.Contains("no longer listed: 1", Assert.Single(Gaps), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_date_in_the_prefix_delays_nothing()
+    {
+        Options = Options with { Prefix = "2024-03-01/" };
+        FillPage("2024-03-01/app");
+        Bucket.Put("2024-03-01/web/a", "new");
+        await CollectAsync();
+        Assert.Equal(["new"], Stored);
+    }
+
+    [Fact]
+    public async Task A_date_in_an_outer_folder_delays_nothing()
+    {
+        FillPage("2024-03-01/AWSLogs/2024/03/01");
+        Bucket.Put("2024-03-01/AWSLogs/2026/12/01/a", "new");
+        await CollectAsync();
+        Assert.Equal(["new"], Stored);
+    }
+
+    [Fact]
+    public async Task A_date_that_is_no_day_of_writing_hides_nothing_even_after_an_outage()
+    {
+        FillPage("2024-03-01/a");
+        await CollectAsync();
+        Restart();
+        Bucket.Put("2024-03-01/b", "hidden");
+        Time.Advance(10 * Day);
+        Bucket.Put("z", "plain");
+        await CollectAsync();
+        await CollectAfterAsync(6 * Hour);
+        Assert.Equal(["plain", "hidden"], Stored);
+    }
+
+    [Fact]
+    public async Task A_crowded_position_shrinks_without_waiting_for_a_listing_of_all_keys()
+    {
+        var position = new ListingPosition("logs/", Now - (9 * Day));
+        for (var i = 0; i < ListingPosition.ObjectsMax / 2; i++) position.Add(new(new($"{i}", ""), Now - (8 * Day)));
+        Position = position.Encode();
+        Bucket.Put("a", "a");
+        await CollectAsync();
+        Assert.InRange(Position.Length, 1, 200);
+    }
+
+    [Fact]
     public async Task A_failed_object_is_tried_again_in_the_next_round()
     {
         Bucket.Put("a", "a");
@@ -181,6 +257,18 @@ public sealed class S3ListingTests : S3Rig
 
     private static string Key(string account, DateTimeOffset day, string name, string service = "CloudTrail") =>
         string.Create(CultureInfo.InvariantCulture, $"AWSLogs/{account}/{service}/eu-west-1/{day:yyyy/MM/dd}/{name}");
+
+    private async Task DenyAsync()
+    {
+        Bucket.Put("a", "denied");
+        Bucket.Errors["a"] = (403, "AccessDenied");
+        await FailsAsync(CollectorFailure.Authorization, "s3://logs/a");
+    }
+
+    private void FillPage(string folder)
+    {
+        for (var i = 0; i < 301; i++) Bucket.Put($"{folder}/{i}", "old", Now - (9 * Day));
+    }
 
     private void PutDays(string account, int days, int perDay, string service = "CloudTrail")
     {
