@@ -269,6 +269,9 @@ public enum Feature
 
     /// <summary>An output can get its events in the order of their trusted time.</summary>
     TimeOrderedOutputs,
+
+    /// <summary>A retirement can name the key of an agent that the cores do not know.</summary>
+    RetiredKeys,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

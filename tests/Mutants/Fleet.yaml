@@ -142,3 +142,24 @@
       find: '>= limits.Retired'
       replace: '> limits.Retired'
   test: AgentRecoveryTests.A8_nobody_is_carried_whose_retirement_the_cores_may_have_forgotten
+
+- name: A repeated retirement evicts the next agent of that name (A8)
+  patches:
+    - file: src/Mis.Edge/Fleet/RosterCarryOver.cs
+      find: '.Where(one => one.Key is null)'
+      replace: ''
+  test: AgentRecoveryTests.A8_a_repeated_retirement_spares_the_agent_that_has_the_name_since
+
+- name: The cores drop the keys of a repeated retirement (A8)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: 'enrolled.Concat(stated)'
+      replace: 'enrolled.Concat(stated.Take(0))'
+  test: FleetTests.A_retirement_can_name_keys_that_the_cores_do_not_know_from_level_4_on
+
+- name: A restore retires only the first agent of a name (A8)
+  patches:
+    - file: src/Backup/Agents/RetirementReplay.cs
+      find: 'ByName(successors)'
+      replace: 'ByName(successors.Take(0))'
+  test: RetirementReplayTests.Without_keys_a_name_is_retired_twice_only_if_its_second_agent_was_retired

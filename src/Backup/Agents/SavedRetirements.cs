@@ -18,7 +18,7 @@ internal sealed record SavedRetirement(string Tenant, RetiredAgent Agent)
         if (roster.Find(Agent.Name) is { } enrolled && enrolled.Key == Agent.Key) return true;
         return Agent.Time >= since && !roster.Retired.Any(IsSame);
 
-        bool IsSame(RetiredAgent one) => one.Name == Agent.Name && (one.Time >= since || (one.Key is not null && one.Key == Agent.Key));
+        bool IsSame(RetiredAgent one) => one.Name == Agent.Name && (one.Key is null ? one.Time >= since : one.Key == Agent.Key);
     }
 }
 
@@ -32,12 +32,12 @@ internal sealed class SavedRetirements(DomainSession session)
 
     /// <summary>Records retirements in the session's tenant. A failure is only a warning.</summary>
     /// <param name="names">The agents.</param>
-    /// <param name="roster">A roster from just before or after the decision, which has their keys.</param>
-    public void Add(IReadOnlyList<string> names, FleetRoster roster)
+    /// <param name="keyOf">Returns the key that a name had; null if the cores did not know it.</param>
+    public void Add(IReadOnlyList<string> names, Func<string, string?> keyOf)
     {
         if (names.Count == 0) return;
         var now = session.Time.GetUtcNow();
-        var added = names.Select(name => new SavedRetirement(session.Tenant, new(name, now, KeyOf(name))));
+        var added = names.Select(name => new SavedRetirement(session.Tenant, new(name, now, keyOf(name))));
         try
         {
             AtomicFile.Write(FilePath, ApiJson.Write(ReadAll().Concat(added).TakeLast(CountMax).ToArray()), isPrivate: true);
@@ -46,8 +46,6 @@ internal sealed class SavedRetirements(DomainSession session)
         {
             session.Say($"WARNING: {session.Home} has not recorded this, so a restore may undo it: {failure.Message}");
         }
-
-        string? KeyOf(string name) => roster.Find(name)?.Key ?? roster.Retired.LastOrDefault(one => one.Name == name)?.Key;
     }
 
     /// <summary>Returns the retirements in tenants that the domain has, oldest first.</summary>

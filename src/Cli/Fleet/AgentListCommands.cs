@@ -50,7 +50,7 @@ internal static class AgentListCommands
             session.Confirm(warnings.Count == 0 || parse.GetValue(yes));
             await FleetOperations.DecideAsync(session, fleet.State, new(Retire: names), cancel);
             var enrolled = names.Intersect(fleet.Agents.Where(one => one.Enrolled).Select(one => one.Name)).ToList();
-            new SavedRetirements(session).Add(enrolled, fleet.State.Roster);
+            new SavedRetirements(session).Add(enrolled, name => fleet.State.Roster.Find(name)?.Key);
             foreach (var name in names)
                 session.Show($"Retired {name}.{(enrolled.Contains(name) ? "" : " It is not enrolled, so it can still send.")}");
         }).WithExamples("massif agent retire web-1 web-2");

@@ -32,7 +32,8 @@ internal static class ProposalFollowUp
     private static async Task RecordRetirementsAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
     {
         if (FleetEdit.Parse(proposal.Text, new())?.Retire is not { } names) return;
-        new SavedRetirements(session).Add(names, (await FleetOperations.ReadAsync(session, cancel)).Roster);
+        var retired = (await FleetOperations.ReadAsync(session, cancel)).Roster.Retired;
+        new SavedRetirements(session).Add(names, name => retired.LastOrDefault(one => one.Name == name)?.Key);
     }
 
     private static async Task AwaitErasureAsync(DomainSession session, SignedText proposal, long after, CancellationToken cancel)

@@ -12,6 +12,9 @@ namespace Massif.Contracts;
 public sealed record FleetEdit(
     ConfigurationEdit? Set = null, AgentInvitation? Invite = null, string? Revoke = null, IReadOnlyList<string>? Retire = null)
 {
+    /// <summary>Gets the key that each name in <see cref="Retire"/> had, so that an edge spares a later agent of that name (A8).</summary>
+    public IReadOnlyList<string>? Keys { get; init; }
+
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static FleetEdit? Parse(string text, ConfigErrors errors)
     {
@@ -40,6 +43,8 @@ public sealed record FleetEdit(
         { Revoke: { } id } when !Enrollment.IsHex(id, AgentInvitation.IdLength) => "the ID of a token has 12 hex digits",
         { Retire.Count: < 1 or > 1_000 } => "1 to 1000 agents can be retired at once",
         { Retire: { } names } when !names.All(Enrollment.IsName) => $"the name of an agent is {OnDemand.AgentForm}, in lower case",
+        { Keys: { } keys } when keys.Count != Retire?.Count || !keys.All(key => Enrollment.IsHex(key, 64)) =>
+            "each retired name must have one key of 64 hex digits",
         _ => null,
     };
 

@@ -20,8 +20,9 @@ internal static class RosterCarryOver
         var retiredKeys = roster.Retired.Concat(stillRetired).Select(one => one.Key).ToHashSet();
         var admitted = roster.Agents.RemoveAll(one => retiredKeys.Contains(one.Key));
 
-        // The cores retire an agent that they do not know by its name.
-        var endedNames = roster.Retired.Except(before.Retired).Select(one => one.Name).Concat(admitted.Select(one => one.Name)).ToHashSet();
+        // The cores retire an agent that they do not know by its name. A retirement with a key ends only that key.
+        var retiredByName = roster.Retired.Except(before.Retired).Where(one => one.Key is null);
+        var endedNames = retiredByName.Select(one => one.Name).Concat(admitted.Select(one => one.Name)).ToHashSet();
         var missing = before.Agents.Where(one => one.Edge == edge && !agreedKeys.Contains(one.Key) && !retiredKeys.Contains(one.Key));
         var carried = MayHaveMissedRetirements(before, roster, limits)
             ? []

@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.Json;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -16,8 +18,9 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
     protected override FleetEdit? Parse(string text, ConfigErrors errors)
     {
-        // Released cores do not know this member. They reject it with the error of an empty decision, which is part of the receipt.
+        // Released cores do not know these members. They reject them with the error of an empty decision, which is part of the receipt.
         var isTooNew = !domain.Has(Feature.Tenants) && DecisionJson.TryRead<FleetEdit>(text, errors)?.Invite?.Tenant is not null;
+        isTooNew |= !domain.Has(Feature.RetiredKeys) && HasKeys(text);
         return FleetEdit.Parse(isTooNew ? "{}" : text, errors);
     }
 
@@ -48,13 +51,19 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
         if (request.Retire is { } names)
         {
             var leaving = names.ToHashSet();
-            var retired = roster.Retired.AddRange(names.Distinct().Select(name => new RetiredAgent(name, now, Roster.Find(name)?.Key)));
+            var stated = names.Zip(request.Keys ?? [], (name, key) => new RetiredAgent(name, now, key));
+            var enrolled = names.Select(name => new RetiredAgent(name, now, Roster.Find(name)?.Key))
+                .Where(one => one.Key is not null || request.Keys is null);
+            var retired = roster.Retired.AddRange(enrolled.Concat(stated).Distinct());
             var staying = roster.Agents.RemoveAll(one => leaving.Contains(one.Name));
             roster = new(roster.Invitations, staying, [.. retired.TakeLast(_limits.Retired)]);
         }
 
         fleet.Current = new(version + 1, configurations, roster);
     }
+
+    private static bool HasKeys(string text) =>
+        ApiJson.TryRead<KeysMember>(Encoding.UTF8.GetBytes(text)) is { Keys.ValueKind: not JsonValueKind.Undefined };
 
     private static DateTimeOffset TimeOf(DecisionContext context) => DateTimeOffset.FromUnixTimeSeconds(context.Time / 1_000_000_000);
 
@@ -111,4 +120,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
         return set.Target.Split('/') is ["edge", var id] ? CheckEdge(id) : null;
     }
+
+    /// <summary>Shows whether a decision has <see cref="FleetEdit.Keys"/>, even as null.</summary>
+    private sealed record KeysMember(JsonElement Keys = default);
 }

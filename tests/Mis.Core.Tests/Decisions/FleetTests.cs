@@ -61,6 +61,25 @@ public sealed class FleetTests
     }
 
     [Fact]
+    public void A_retirement_can_name_keys_that_the_cores_do_not_know_from_level_4_on()
+    {
+        var (a, b) = (Request(1, "a").Key, Request(1, "b").Key);
+        var edit = new FleetEdit(Retire: ["a", "b"]) { Keys = [a, b] };
+        Assert.Equal(RejectionCodes.Invalid, Order(edit));
+        Assert.Equal(RejectionCodes.Invalid, _rig.Order(DecisionKind.Fleet, "operator", "{\"retire\":[\"a\"],\"keys\":null}\n"));
+
+        _rig = new(FeatureLevels.Level4);
+        Assert.Null(Invite(Token(1)));
+        var earlier = Request(1, "a", key: "earlier");
+        Enroll(earlier);
+        Assert.Equal(RejectionCodes.Invalid, Order(edit with { Keys = [a] }));
+        Assert.Equal(RejectionCodes.Invalid, Order(edit with { Keys = [a, null!] }));
+        Assert.Null(Order(edit));
+        Assert.Equal([earlier.Key, a, b], Fleet.Roster.Retired.Select(one => one.Key));
+        Assert.Empty(Fleet.Roster.Agents);
+    }
+
+    [Fact]
     public void Requests_and_retirements_are_bounded()
     {
         Assert.Null(Invite(Token(1)));

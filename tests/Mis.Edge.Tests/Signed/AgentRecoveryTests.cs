@@ -65,6 +65,16 @@ public sealed class AgentRecoveryTests : IDisposable
     }
 
     [Fact]
+    public void A8_a_repeated_retirement_spares_the_agent_that_has_the_name_since()
+    {
+        var known = View([Agent("web-1")], [Retired("web-1", "old-key")]);
+        var restored = View([Agent("web-1") with { Key = "old-key" }], []);
+        var repeated = View([], [Retired("web-1", "old-key") with { Time = DateTimeOffset.UnixEpoch.AddDays(1) }]);
+        Assert.Equal([Agent("web-1")], Follow(Follow(known, restored), repeated).Roster.Agents.AsEnumerable());
+        Assert.Equal([Agent("web-1")], Follow(Follow(known, View([], [])), repeated).Roster.Agents.AsEnumerable());
+    }
+
+    [Fact]
     public void A8_nobody_is_carried_whose_retirement_the_cores_may_have_forgotten()
     {
         var later = Enumerable.Range(0, Limits.Retired).Select(i => Retired($"other-{i}", null));
