@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Settings;
 public sealed partial record PollerOptions(string Name, Uri Url, PollerCredentials Credentials, IReadOnlyList<FeedOptions> Feeds)
     : CollectorOptions(Name)
 {
-    /// <summary>Most record IDs that a collector remembers. Its position then takes under half of the 8 MiB that a pair replicates.</summary>
+    /// <summary>Most record IDs that a collector remembers. Its position then stays within the 8 MiB that a pair replicates.</summary>
     public const int RememberedIdsMax = 200_000;
 
     /// <summary>Most bytes of records that wait for older ones: about 10,000, far more than a poll has without a backlog.</summary>
