@@ -1,7 +1,6 @@
 using Massif.Get.Parsers;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Settings;
 using Massif.Storage.Marks;
 using Microsoft.Extensions.Logging;
@@ -11,37 +10,26 @@ namespace Massif.Mis.Edge.Collectors;
 /// <summary>Passes the records of a collector to the edge, and saves its position only after they are durable.</summary>
 internal sealed partial class CollectorSink(CollectorOptions options, InputContext context) : ICollectorSink
 {
-    private readonly StateFile _file = new(context.StateDirectory);
+    private readonly PositionFile _file = new(context.StateDirectory);
     private long _pending;
     private long _cut;
     private long _stored;
 
     public bool IsTrial => false;
 
-    // The first save creates the directory, and one that is interrupted leaves a temporary file in it.
-    public bool HasLostPosition => Directory.Exists(context.StateDirectory) && Directory.GetFiles(context.StateDirectory).Length == 0;
+    public bool HasLostPosition => _file.IsLost;
 
     /// <summary>Gets how many records are durable. Thread-safe.</summary>
     public long Stored => Interlocked.Read(ref _stored);
 
-    public byte[]? ReadPosition()
-    {
-        try
-        {
-            return _file.Read();
-        }
-        catch (IOException failure)
-        {
-            throw new CollectorException(CollectorFailure.Disk, $"cannot read {_file.Path}: {failure.Message}");
-        }
-    }
+    public byte[]? ReadPosition() => _file.Read();
 
     public async ValueTask AddAsync(ReadOnlyMemory<byte> record, SourceMark mark, MessageFacts facts, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
         if (record.Length > options.Messages.BytesMax) _cut++;
         var (text, known) = new SentRecord(record, facts).CutTo(options.Messages.BytesMax);
-        await context.Sink.MarkedMessage(context.Number, text.ToArray(), mark, known);
+        await context.Sink.MarkedMessage(context.Number, text.ToArray(), _file.InReading(mark), known);
         _pending++;
     }
 
@@ -51,14 +39,7 @@ internal sealed partial class CollectorSink(CollectorOptions options, InputConte
         if (_cut > 0) ReportGap($"{_cut} records were cut at {options.Messages.BytesMax} bytes, so rules may not see their fields");
         Interlocked.Add(ref _stored, _pending);
         (_pending, _cut) = (0, 0);
-        try
-        {
-            if (position is not null) _file.Write(position);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            throw new CollectorException(CollectorFailure.Disk, $"cannot write {_file.Path}: {failure.Message}");
-        }
+        if (position is not null) _file.Write(position);
     }
 
     public void ReportGap(string text)

@@ -94,6 +94,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _reports = new(_path, _streams, _sources, _pair);
         _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
+        // The epoch that has cut them off may have begun without a sync of the spool.
+        _path.Repeats.CutOffs.Note(Tenants.Served.Where(tenant => tenant.IsCutOff).Select(tenant => tenant.Name), parts.Domain);
         _path.Read(now);
         _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
@@ -287,10 +289,10 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         if (parts.Domain.Has(Feature.SourceMarks) && !_path.Parts.Domain.Has(Feature.SourceMarks)) _path.Release(now, KeptEvents.All);
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
+        _path.Repeats.CutOffs.ChangeDomain(_path.Parts.Domain, parts.Domain, parts.Self);
         _path.Parts = parts;
         _path.OnRoutingChanged();
         Tenants.ChangeDomain(parts, now.Now);
-        ForgetRejectedMarks();
         SpoolDraining(now);
         Modules.ChangeDomain(parts, now.Now);
         _pair?.ChangeDomain(parts);
@@ -335,7 +337,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     }
 
     /// <inheritdoc />
-    public long StoredNumber(int input, UInt128 origin) => _path.Repeats.StoredNumbers(_path.Inputs[input], origin).Max();
+    public long StoredNumber(int input, UInt128 origin) =>
+        _path.Repeats.HighestNumber(_path.Inputs[input], _path.Inputs[input].Options.Tenant, origin);
 
     /// <summary>Claims an origin for the session of an enrolled agent. Returns null if its messages must go without marks.</summary>
     public RelpClaim? Claim(long connection, string origin, in ClockReading now) =>
@@ -372,12 +375,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     }
 
     private IEnumerable<SourceHost> Copies => _pair?.Publishers ?? [];
-
-    private void ForgetRejectedMarks()
-    {
-        foreach (var tenant in Tenants.Served.Where(tenant => tenant.IsCutOff))
-            foreach (var stream in _streams.All) stream.Served?.ForgetMarks(tenant.Number);
-    }
 
     /// <summary>A drain ends when the spool is empty, so nothing of its tenant may wait anywhere else.</summary>
     private void SpoolDraining(in ClockReading now)

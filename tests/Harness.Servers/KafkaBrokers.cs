@@ -23,6 +23,7 @@ public sealed class KafkaBrokers : IDisposable
         _client = Native.rd_kafka_new(Producer, configuration, error, error.Length);
         _cluster = Native.rd_kafka_mock_cluster_new(_client, 1);
         Native.rd_kafka_mock_group_initial_rebalance_delay_ms(_cluster, 10); // By default a group waits 3 s for more consumers.
+        Native.rd_kafka_mock_set_controller_id(_cluster, Broker); // Otherwise nobody describes topics.
         Assert.True(HostPort.TryParse(Marshal.PtrToStringUTF8(Native.rd_kafka_mock_cluster_bootstraps(_cluster))!, out var address));
         Address = address;
     }
@@ -38,6 +39,9 @@ public sealed class KafkaBrokers : IDisposable
     public Task StopAsync() => Task.Run(() => Assert.Equal(0, Native.rd_kafka_mock_broker_set_down(_cluster, Broker)));
 
     public Task StartAsync() => Task.Run(() => Assert.Equal(0, Native.rd_kafka_mock_broker_set_up(_cluster, Broker)));
+
+    /// <summary>Deletes a topic. The next producer creates it again.</summary>
+    public void Delete(string topic) => Assert.Equal(0, Native.rd_kafka_mock_topic_delete(_cluster, Encoding.UTF8.GetBytes($"{topic}\0")));
 
     /// <summary>Makes the broker answer the next requests to store a batch with these errors.</summary>
     public void Refuse(params ErrorCode[] errors) =>
@@ -94,6 +98,12 @@ public sealed class KafkaBrokers : IDisposable
 
         [DllImport(Library)]
         public static extern nint rd_kafka_mock_cluster_bootstraps(nint cluster);
+
+        [DllImport(Library)]
+        public static extern void rd_kafka_mock_set_controller_id(nint cluster, int broker);
+
+        [DllImport(Library)]
+        public static extern int rd_kafka_mock_topic_delete(nint cluster, byte[] topic);
 
         [DllImport(Library)]
         public static extern int rd_kafka_mock_broker_set_down(nint cluster, int broker);

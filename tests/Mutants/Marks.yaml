@@ -55,8 +55,8 @@
 - name: Marks outlast a change of the steps that choose the stream
   patches:
     - file: src/Mis.Edge/Streams/RepeatFilter.cs
-      find: 'NameOnly(description)'
-      replace: 'NameOnly(description[..1])'
+      find: 'SaltOf(description)'
+      replace: 'SaltOf(description[..1])'
   test: EdgeMarksTests.A_lost_line_is_stored_although_other_steps_send_it_to_the_stream_that_is_ahead
 
 - name: The spool gets marks below their feature level
@@ -107,3 +107,45 @@
       find: '(-Entries.Count, '
       replace: '(0, '
   test: MarkTableTests.A_group_with_many_origins_pushes_out_only_its_own_least_recently_advanced
+
+- name: A collector without a position continues the old reading
+  patches:
+    - file: src/Mis.Edge.Collectors/PositionFile.cs
+      find: 'SaltOf(reading)'
+      replace: 'SaltOf(Prefix)'
+  test: CollectorMarksTests.A_record_is_stored_again_only_after_the_position_is_deleted
+
+- name: A collector does not save its reading before its first record
+  patches:
+    - file: src/Mis.Edge.Collectors/PositionFile.cs
+      find: 'else Save(InputOrigins.NewId(), position ?? (IsLost ? Lost : None));'
+      replace: 'else if (position is null) Use(InputOrigins.NewId());'
+  test: CollectorMarksTests.A_crash_before_the_first_position_repeats_nothing_and_is_no_loss
+
+- name: A stored mark is not verified against its journal entry
+  patches:
+    - file: src/Mis.Edge.Inputs/Journal/JournalMarks.cs
+      find: 'NumberOf(found) == stored'
+      replace: 'found.Number == stored >> ChecksumBits'
+  test: OriginTests.A_stored_mark_counts_only_while_the_journal_has_its_entry
+
+- name: The marks of a tenant outlast its cut-off
+  patches:
+    - file: src/Mis.Edge/Streams/RepeatFilter.cs
+      find: '_routing ^ cutOff ^'
+      replace: '_routing ^ (cutOff >> 64) ^'
+  test: EdgeMarksTests.A_tenant_that_was_cut_off_stores_again_what_the_cores_may_have_rejected
+
+- name: An edge that starts does not note the tenants that are cut off
+  patches:
+    - file: src/Mis.Edge/EdgeHost.cs
+      find: 'Where(tenant => tenant.IsCutOff)'
+      replace: 'Where(tenant => tenant.IsDraining)'
+  test: EdgeMarksTests.A_cut_off_that_a_crash_has_kept_from_the_spool_counts_at_the_next_start
+
+- name: A recreated Kafka topic has the origins of the old one
+  patches:
+    - file: src/Mis.Edge.Inputs/Kafka/PartitionMarks.cs
+      find: '_topicIds.GetValueOrDefault(message.Topic)'
+      replace: '_topicIds.Count'
+  test: KafkaInputTests.A_restored_input_does_not_apply_its_marks_to_a_recreated_topic

@@ -34,7 +34,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
 
     public long Lost => Interlocked.Read(ref _lost);
 
-    private JournalMarks Marks => field ??= new(_origins);
+    private JournalMarks Marks => field ??= new(_origins, context, FindAsync);
 
     private string Filter => string.Join(' ', Selection());
 
@@ -103,7 +103,15 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         // The entry at the position comes first. If it does not, it was deleted, and maybe others too.
         var expectsLast = before.Cursor.Length > 0 && before.Filter == Filter;
         string[] place = before.Cursor.Length == 0 ? [] : [$"{(expectsLast ? "--cursor" : "--after-cursor")}={before.Cursor}"];
-        await RunAsync([.. Selection(), .. place], TakeAsync, cancel);
+        try
+        {
+            await RunAsync([.. Selection(), .. place], TakeAsync, cancel);
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            // The input stops while it verifies a mark, and still saves its position.
+        }
+
         if (expectsLast && !cancel.IsCancellationRequested) CountLoss(before.Cursor, next: "");
 
         async ValueTask<bool> TakeAsync(JournalEntry entry)
@@ -113,10 +121,25 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
             expectsLast = false;
             if (isLast) return true;
             var after = new JournalPosition(entry.Cursor, Filter);
-            await context.Sink.MarkedMessage(context.Number, entry.Message, Marks.Next(after), entry.Facts);
+            await context.Sink.MarkedMessage(context.Number, entry.Message, await Marks.NextAsync(after, cancel), entry.Facts);
             (_position, _hasMoved, _isLossTold) = (after, true, false);
             Save();
             return !cancel.IsCancellationRequested;
+        }
+    }
+
+    /// <summary>Returns the cursor of the first selected entry at or after a cursor; empty if there is none.</summary>
+    private async Task<string> FindAsync(string cursor, CancellationToken cancel)
+    {
+        var found = "";
+        await RunAsync([.. Selection(), $"--cursor={cursor}"], TakeFirst, cancel);
+        cancel.ThrowIfCancellationRequested();
+        return found;
+
+        ValueTask<bool> TakeFirst(JournalEntry entry)
+        {
+            found = entry.Cursor;
+            return ValueTask.FromResult(false);
         }
     }
 

@@ -3,6 +3,13 @@ using System.Text;
 
 namespace Massif.Mis.Edge.Inputs.Journal;
 
+/// <summary>Where an entry is in the journal.</summary>
+/// <param name="Sequence">The ID of its sequence.</param>
+/// <param name="Boot">The ID of its boot.</param>
+/// <param name="Number">Its number in the sequence.</param>
+/// <param name="Identity">Its times and hash, which distinguish it from another entry with that number.</param>
+internal readonly record struct JournalPlace(string Sequence, string Boot, long Number, string Identity);
+
 /// <summary>How far the journal was read.</summary>
 /// <param name="Cursor">The cursor of the last entry that was read; empty if there was none yet.</param>
 /// <param name="Filter">Which entries were read, because with another selection that entry may be left out.</param>
@@ -21,12 +28,12 @@ internal sealed record JournalPosition(string Cursor, string Filter)
     /// <summary>Returns the contents of the file.</summary>
     public byte[] Write() => Encoding.UTF8.GetBytes($"{Cursor}\n{Filter}\n");
 
-    /// <summary>Returns the sequence and the boot of the entry, and its number in the sequence; null if the cursor lacks one.</summary>
-    public (string Sequence, long Number)? Place()
+    /// <summary>Returns the place of the entry; null if the cursor lacks one.</summary>
+    public JournalPlace? Place()
     {
         var parts = Parts(Cursor);
         return parts.TryGetValue("s", out var sequence) && parts.TryGetValue("b", out var boot) && Number(parts) is { } number
-            ? ($"{sequence} {boot}", number)
+            ? new(sequence, boot, number, string.Join(';', Lasting.Select(parts.GetValueOrDefault)))
             : null;
     }
 

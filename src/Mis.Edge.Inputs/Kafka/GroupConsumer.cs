@@ -36,7 +36,11 @@ internal sealed class GroupConsumer : IDisposable
                     errors.Add(result);
                     marks.OnCommitted(result);
                 })
-                .SetPartitionsAssignedHandler((_, partitions) => StartOffsets(partitions))
+                .SetPartitionsAssignedHandler((_, partitions) =>
+                {
+                    IdentifyTopics(partitions, marks);
+                    return StartOffsets(partitions);
+                })
                 .Build();
         }
         catch (Exception failure) when (failure is InvalidOperationException or ArgumentException)
@@ -105,6 +109,22 @@ internal sealed class GroupConsumer : IDisposable
     {
         _errors.Add(error);
         if (error.IsFatal || error.Code == ErrorCode.Local_Authentication) _failure = error; // A new client rereads the password.
+    }
+
+    private void IdentifyTopics(List<TopicPartition> partitions, PartitionMarks marks)
+    {
+        var topics = partitions.Select(partition => partition.Topic).Distinct().ToList();
+        Dictionary<string, string> ids = [];
+        try
+        {
+            if (topics.Count > 0) ids = TopicIds.Read(_consumer, topics, _options.Timeout);
+        }
+        catch (KafkaException failure)
+        {
+            _errors.Add(failure.Error);
+        }
+
+        foreach (var topic in topics) marks.OnAssigned(topic, ids.GetValueOrDefault(topic));
     }
 
     /// <summary>Starts at the end only where the settings ask for it and the group has no offset.</summary>

@@ -20,7 +20,7 @@ internal sealed record PartitionPass(string Id, long FirstOffset, long FirstTime
 /// <remarks>
 /// After a crash, the group resumes at its committed offset. An earlier offset means that somebody has reset the group or recreated the
 /// topic. That begins a new pass, whose origins have no stored marks. The leader epoch is part of an origin too, because a new leader
-/// can give the offsets that it lacks to other messages.
+/// can give the offsets that it lacks to other messages. So is the ID of the topic, because a restored edge has forgotten the later passes.
 /// </remarks>
 /// <param name="options">The settings of the input.</param>
 /// <param name="context">The input.</param>
@@ -32,6 +32,7 @@ internal sealed partial class PartitionMarks(KafkaOptions options, InputContext 
     private readonly StateFile _file = new(context.StateDirectory);
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Topic, int Partition), Reading> _readings = [];
+    private readonly Dictionary<string, string> _topicIds = [];
     private Dictionary<string, PartitionPass>? _passes; // One for each partition of the configured topics.
     private bool _fails;
 
@@ -53,6 +54,16 @@ internal sealed partial class PartitionMarks(KafkaOptions options, InputContext 
             var origin = isNext ? last.Origin : OriginOf(message);
             _readings[partition] = new(origin, message.LeaderEpoch, offset);
             return offset > OffsetMax ? default : new(origin, (offset + 1) << RecordBits);
+        }
+    }
+
+    /// <summary>Notes the ID of a topic whose partitions were assigned. If it is null, no stored mark counts for them.</summary>
+    public void OnAssigned(string topic, string? id)
+    {
+        lock (_lock)
+        {
+            _topicIds[topic] = id ?? InputOrigins.NewId();
+            _readings.Clear();
         }
     }
 
@@ -87,7 +98,8 @@ internal sealed partial class PartitionMarks(KafkaOptions options, InputContext 
         }
 
         var cluster = string.Join(',', options.Servers);
-        return SourceMark.OriginOf(options.Name, Invariant($"{cluster} {options.Group} {key} {pass.Id} {message.LeaderEpoch}"));
+        var topicId = _topicIds.GetValueOrDefault(message.Topic);
+        return SourceMark.OriginOf(options.Name, Invariant($"{cluster} {options.Group} {key} {topicId} {pass.Id} {message.LeaderEpoch}"));
     }
 
     /// <summary>The group has the real position, so a file that cannot be read costs only the protection against repeats.</summary>

@@ -27,8 +27,8 @@ internal sealed class AgentClaims(SenderConnections connections, RepeatFilter re
         if (number == 0 || connection.Claims is not { } claims || slot >= claims.Count) return true;
         var claim = claims[slot];
         // The agent cannot verify a mark that has come from elsewhere since its claim (X5).
-        if (number > claim.Highest && number <= repeats.HighestNumber(connection.Input, claim.Origin)) return true;
-        return repeats.TryAdmit(connection.Input, new(claim.Origin, number), out mark);
+        if (number > claim.Highest && number <= repeats.HighestNumber(connection.Input, connection.Tenant, claim.Origin)) return true;
+        return repeats.TryAdmit(connection.Input, connection.Tenant, new(claim.Origin, number), out mark);
     }
 
     /// <summary>Claims an origin, and ends the session that had it. Returns null if the session cannot have it.</summary>
@@ -42,7 +42,7 @@ internal sealed class AgentClaims(SenderConnections connections, RepeatFilter re
         if (_holders.TryGetValue(origin, out var holder) && holder != number) connections.Drop(holder, now);
         var claims = connection.Claims ??= [];
         if (claims.Count == RelpClaim.PerSessionMax || _holders.Count == ClaimsMax || !_holders.TryAdd(origin, number)) return null;
-        var stored = repeats.StoredNumbers(connection.Input, origin);
+        var stored = repeats.StoredNumbers(connection.Input, connection.Tenant, origin);
         claims.Add((origin, stored.Max()));
         return new(claims.Count - 1, [.. stored.Where(one => one > 0).Distinct()]);
     }

@@ -105,6 +105,13 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
         if (_isPublishing) Parts!.Add(view);
     }
 
+    /// <summary>Stores marks that belong to no event. The next batch repeats them for the cores and the other machine of a pair.</summary>
+    public void StoreMarks(SourceMark[] marks)
+    {
+        Source.AdoptMarks(marks);
+        foreach (var mark in marks) _marks.Add(mark);
+    }
+
     /// <summary>Adds an event of another tenant than the owner.</summary>
     public void AddServed(ushort tenant, in EventView view, long trusted, in ClockReading now, in SourceMark mark)
     {

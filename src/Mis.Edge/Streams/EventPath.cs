@@ -191,7 +191,7 @@ internal sealed class EventPath
 
         var sender = state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years };
         var receipt = ReceiptOf(state, Tenants.Of(state.Options.Tenant), sender, now);
-        if (input.Mark.IsSet && !Repeats.TryAdmit(state, input.Mark, out receipt.Mark)) return;
+        if (input.Mark.IsSet && !Repeats.TryAdmit(state, state.Options.Tenant, input.Mark, out receipt.Mark)) return;
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }

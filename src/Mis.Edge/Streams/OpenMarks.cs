@@ -2,7 +2,7 @@ using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge;
 
-/// <summary>The marks that the events of an open batch advance. It has at most one for each event.</summary>
+/// <summary>The marks that the events of an open batch advance. It has at most one for each event and tenant.</summary>
 internal sealed class OpenMarks
 {
     private readonly OrderedDictionary<UInt128, long> _numbers = [];

@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
@@ -23,6 +24,8 @@ internal sealed class RepeatFilter(EdgeStreams streams)
     private bool _isOn;
     private UInt128 _routing; // Identifies the steps that choose the stream; 0 if all events go to the bulk stream.
 
+    public CutOffs CutOffs { get; } = new(streams.Bulk);
+
     /// <summary>Follows a change of the domain, the steps or the parsers. No message may be on its way.</summary>
     /// <remarks>
     /// Another routing gives all origins other names. Otherwise an event that one stream has lost could go to the other one when it is
@@ -37,18 +40,19 @@ internal sealed class RepeatFilter(EdgeStreams streams)
 
         var deciding = steps.Reverse().SkipWhile(step => step.Channel is null).ToList();
         var description = string.Join('\n', deciding.Select(Describe).Concat(parsers.Files.Select(file => file.Text)));
-        _routing = deciding.Exists(IsUrgent) ? NameOnly(description) : 0;
+        _routing = deciding.Exists(IsUrgent) ? SourceMark.SaltOf(description) : 0;
     }
 
     /// <summary>
     /// Returns false, and counts it, if a message is a repeat. Otherwise its event must be stored with the returned mark.
     /// </summary>
     /// <param name="input">Its input.</param>
+    /// <param name="tenant">Its tenant; null for the owner of the edge.</param>
     /// <param name="given">The mark that its input or agent gave it.</param>
     /// <param name="mark">The mark for the spool; not set if the domain does not have marks.</param>
-    public bool TryAdmit(InputState input, in SourceMark given, out SourceMark mark)
+    public bool TryAdmit(InputState input, string? tenant, in SourceMark given, out SourceMark mark)
     {
-        mark = _isOn ? given with { Origin = StoredOrigin(input, given.Origin) } : default;
+        mark = _isOn ? given with { Origin = StoredOrigin(input, tenant, given.Origin) } : default;
         if (!mark.IsSet) return true;
         var isStored = streams.Bulk.Source.Marks.Covers(mark) && (_routing == 0 || streams.Urgent?.Source.Marks.Covers(mark) != false);
         if (!isStored && _admitted.Advance(mark)) return true;
@@ -57,16 +61,16 @@ internal sealed class RepeatFilter(EdgeStreams streams)
     }
 
     /// <summary>Returns the numbers at or below which messages of an origin are dropped: that of this run, and each stream's.</summary>
-    public long[] StoredNumbers(InputState input, UInt128 origin)
+    public long[] StoredNumbers(InputState input, string? tenant, UInt128 origin)
     {
-        var stored = StoredOrigin(input, origin);
+        var stored = StoredOrigin(input, tenant, origin);
         return [_admitted.NumberOf(stored), .. streams.All.Select(stream => stream.Source.Marks.NumberOf(stored))];
     }
 
     /// <summary>Returns the highest of <see cref="StoredNumbers"/>, without allocating.</summary>
-    public long HighestNumber(InputState input, UInt128 origin)
+    public long HighestNumber(InputState input, string? tenant, UInt128 origin)
     {
-        var stored = StoredOrigin(input, origin);
+        var stored = StoredOrigin(input, tenant, origin);
         var inStreams = Math.Max(streams.Bulk.Source.Marks.NumberOf(stored), streams.Urgent?.Source.Marks.NumberOf(stored) ?? 0);
         return Math.Max(_admitted.NumberOf(stored), inStreams);
     }
@@ -82,13 +86,11 @@ internal sealed class RepeatFilter(EdgeStreams streams)
         return pipeline?.HasPassed(kept) != false && _kept.Remove(group);
     }
 
-    /// <summary>Returns a digest that leaves the group of an origin as it is.</summary>
-    private static UInt128 NameOnly(string text) => SourceMark.OriginOf("", text) ^ SourceMark.OriginOf("", "");
-
     /// <summary>The machines of a pair get each other's marks. A clone's own files look like the original's, but get other lines.</summary>
-    private UInt128 StoredOrigin(InputState input, UInt128 origin)
+    private UInt128 StoredOrigin(InputState input, string? tenant, UInt128 origin)
     {
         var isShared = input.Options.IsOnce || input.Options.Listens is not null;
-        return origin ^ _routing ^ (isShared ? 0U : streams.Bulk.Source.Machine ?? 0U);
+        var cutOff = (UInt128)CutOffs.EpochOf(tenant) << 32; // Above the bits of the machine.
+        return origin ^ _routing ^ cutOff ^ (isShared ? 0U : streams.Bulk.Source.Machine ?? 0U);
     }
 }

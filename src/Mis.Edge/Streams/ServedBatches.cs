@@ -129,15 +129,6 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         hold.Cores?.RequestToHold(now.Now); // The response has the outline, which matters only while batches queue.
     }
 
-    /// <summary>Lets a tenant's open batch advance no marks, because the cores will reject it and its senders must repeat it.</summary>
-    public void ForgetMarks(ushort tenant)
-    {
-        if (!_byTenant.TryGetValue(tenant, out var batch)) return;
-        _openBytes -= batch.MemoryBytes;
-        batch.Marks = null;
-        _openBytes += batch.MemoryBytes;
-    }
-
     /// <summary>Closes all batches.</summary>
     public void CloseAll(long trusted, in ClockReading now)
     {

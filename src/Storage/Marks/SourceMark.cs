@@ -17,6 +17,9 @@ public readonly record struct SourceMark(UInt128 Origin, long Number)
     /// <summary>Returns the group of an origin. Groups share a table of marks fairly, so a busy one cannot push out the others.</summary>
     public static uint GroupOf(UInt128 origin) => (uint)(origin >> NameBits);
 
+    /// <summary>Returns a digest that, by XOR, gives an origin another name in the same group.</summary>
+    public static UInt128 SaltOf(string text) => OriginOf("", text) ^ OriginOf("", "");
+
     /// <summary>Returns the origin that has a name in a group.</summary>
     /// <param name="group">Who reads the origin: an input, or an agent.</param>
     /// <param name="name">What distinguishes the origin from all others of the group.</param>

@@ -27,8 +27,6 @@ public sealed class CollectorTests
             edge.Kill();
         }
 
-        // Without its position the collector fetches everything again, and the edge drops what it has.
-        File.Delete(Path.Combine(it.DataOf("edge1"), "inputs", "idp", "position"));
         okta.Add("record-last");
         it.StartProcess("edge1");
         await it.DeliveredAsync("record-last", 1, "core1");

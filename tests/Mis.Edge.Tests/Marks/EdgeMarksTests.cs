@@ -111,16 +111,56 @@ public sealed class EdgeMarksTests
         Assert.Equal(3UL, edge.Host.UrgentSource!.NextSeq);
     }
 
-    [Fact]
-    public void A_batch_that_the_cores_will_reject_advances_no_mark()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(500)]
+    public void A_tenant_that_was_cut_off_stores_again_what_the_cores_may_have_rejected(int millisecondsUntilCut)
     {
         using var edge = new SharedEdge();
         Read(edge, 1, "a");
-
+        edge.Step(Message(2, "other", 1) with { Mark = new(Origin + 1, 1) });
+        edge.Pass(millisecondsUntilCut);
         edge.ServeOnly("t2");
         edge.Pass(500);
+        edge.ServeOnly(DomainTenant.All);
 
-        Assert.Equal(0, edge.Host.Source.Marks.Count);
+        for (var restart = 0; restart < 2; restart++)
+        {
+            edge.Restart();
+            Read(edge, 1, "a");
+            edge.Pass(500);
+        }
+
+        Assert.Equal(["a", "a"], LinesOf(edge, 1));
+        Assert.Equal(1, edge.Host.StoredNumber(2, Origin + 1));
+    }
+
+    [Fact]
+    public void A_cut_off_that_a_crash_has_kept_from_the_spool_counts_at_the_next_start()
+    {
+        using var edge = new SharedEdge();
+        Read(edge, 1, "a");
+        edge.Pass(500);
+        edge.ServeOnly("t2");
+        edge.LoseLastBulkRecord();
+
+        edge.Restart();
+
+        Assert.Equal(0, edge.Host.StoredNumber(1, Origin));
+    }
+
+    [Fact]
+    public void The_next_batch_carries_a_cut_off_to_the_cores_and_the_other_machine()
+    {
+        using var edge = new SharedEdge();
+        edge.Pass(500);
+        var next = edge.Host.Source.NextSeq;
+
+        edge.ServeOnly("t2");
+        edge.Send(0, "a");
+        edge.Pass(500);
+
+        Assert.Equal(edge.Domain.Epoch, Assert.Single(edge.Host.Source.MarksOf(next)).Number);
     }
 
     [Fact]

@@ -18,8 +18,9 @@ public sealed class OriginTests : IDisposable
 
     private readonly TemporaryDirectory _home = new();
     private readonly MarkTable _stored = new();
+    private readonly MessageSink _sink = new();
 
-    private InputContext Context => new(0, new MessageSink(), TimeProvider.System) { StateDirectory = _home["state"] };
+    private InputContext Context => new(0, _sink, TimeProvider.System) { StateDirectory = _home["state"] };
 
     public void Dispose() => _home.Dispose();
 
@@ -52,11 +53,25 @@ public sealed class OriginTests : IDisposable
     [InlineData("s=a;i=5;b=2", "", false)]
     [InlineData("s=b;i=5;b=1", "", false)]
     [InlineData("s=a;i=4;b=1", "--unit=ssh", false)]
-    public void A_journal_entry_is_a_repeat_only_in_the_same_sequence_boot_and_selection(string cursor, string filter, bool isRepeat)
+    public async Task A_journal_entry_is_a_repeat_only_in_the_same_sequence_boot_and_selection(string cursor, string filter, bool isRepeat)
     {
-        _stored.Advance(JournalMarks().Next(new("s=a;i=5;b=1", "")));
+        _stored.Advance(await JournalMarks().NextAsync(new("s=a;i=5;b=1", ""), default));
 
-        Assert.Equal(isRepeat, _stored.Covers(JournalMarks().Next(new(cursor, filter))));
+        Assert.Equal(isRepeat, _stored.Covers(await JournalMarks().NextAsync(new(cursor, filter), default)));
+    }
+
+    [Theory]
+    [InlineData("s=a;i=1a;b=1;t=7;x=f", true)]
+    [InlineData("s=a;i=1a;b=1;t=7;x=e", false)]
+    [InlineData("s=a;i=1a;b=1;t=8;x=f", false)]
+    [InlineData("", false)]
+    public async Task A_stored_mark_counts_only_while_the_journal_has_its_entry(string atMark, bool isRepeat)
+    {
+        await _sink.MarkedMessage(0, default, await JournalMarks().NextAsync(new("s=a;i=1a;b=1;t=7;x=f", ""), default));
+
+        await _sink.MarkedMessage(0, default, await JournalMarks(atMark).NextAsync(new("s=a;i=2;b=1", ""), default));
+
+        Assert.Equal(isRepeat, _sink.Repeats == 1);
     }
 
     [Fact]
@@ -84,10 +99,10 @@ public sealed class OriginTests : IDisposable
 
     private PartitionMarks KafkaMarks() => new(new("kafka", [], [Partition.Topic]), Context);
 
-    private JournalMarks JournalMarks()
+    private JournalMarks JournalMarks(string atMark = "")
     {
         var origins = new InputOrigins("journal", Context);
         origins.Begin(hasPosition: true, FirstRead.Beginning);
-        return new(origins);
+        return new(origins, Context, (cursor, _) => Task.FromResult(cursor == "s=a;i=1a" ? atMark : ""));
     }
 }

@@ -54,6 +54,27 @@ public sealed class JournalInputTests : IDisposable
     }
 
     [ToolFact(Writer)]
+    public async Task A_journal_that_is_reverted_to_a_snapshot_loses_no_new_entry()
+    {
+        await WriteAsync("a", FirstBoot, "saved");
+        await using (Start()) await _sink.WaitAsync(1);
+        File.Copy(At("journal", "a.journal"), At("snapshot"));
+        _sink.KeepPositionsUnsaved();
+        await WriteAsync("a", FirstBoot, "two", "three");
+        await using (Start()) await _sink.WaitAsync(3);
+
+        File.Copy(At("snapshot"), At("journal", "a.journal"), overwrite: true);
+        await WriteAsync("a", FirstBoot, "other two");
+        await using (Start()) await Wait.UntilAsync(() => _sink.Texts.Count + _sink.Repeats == 4);
+        Assert.Equal(["saved", "two", "three", "other two"], _sink.Texts);
+
+        // The journal has an entry with the number of the old mark again, but another one.
+        await WriteAsync("a", FirstBoot, "other three", "four");
+        await using (Start()) await _sink.SeeAsync("four");
+        Assert.Equal(["other two", "other three", "four"], _sink.Texts.Skip(3));
+    }
+
+    [ToolFact(Writer)]
     public async Task After_a_stop_and_a_start_of_the_machine_it_goes_on_with_the_next_entry()
     {
         await WriteAsync("a", FirstBoot, "one", "two");

@@ -2,7 +2,9 @@ using System.Text;
 using Confluent.Kafka;
 using Massif.Configuration;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Kafka;
 using Massif.Mis.Edge.Settings;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Kafka;
 
@@ -138,6 +140,32 @@ public sealed class KafkaInputTests : IDisposable
         await using (Start(Options)) await _sink.WaitAsync(2);
 
         Assert.Contains("\"Committed\":2", File.ReadAllText(_home["state/position"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restored_input_does_not_apply_its_marks_to_a_recreated_topic()
+    {
+        await ProduceAsync("one", "two");
+        await using (Start(Options)) await _sink.WaitAsync(2);
+        var backup = File.ReadAllText(_home["state/position"]).Replace("\"Committed\":2", "\"Committed\":1", StringComparison.Ordinal);
+        Assert.Equal(_sink.Marks[1], SecondMarkAfterRestore());
+
+        _brokers.Delete(Partition.Topic);
+        await ProduceAsync("new one", "new two");
+
+        Assert.NotEqual(_sink.Marks[1].Origin, SecondMarkAfterRestore().Origin);
+
+        // The test broker lets a group wait 45 seconds for its second member, so this reads without the input.
+        SourceMark SecondMarkAfterRestore()
+        {
+            File.WriteAllText(_home["state/position"], backup);
+            using var consumer = new ConsumerBuilder<Ignore, byte[]>(KafkaSettings.Of(Options)).Build();
+            var marks = new PartitionMarks(Options, new(0, _sink, TimeProvider.System) { StateDirectory = _home["state"] });
+            consumer.Assign(new TopicPartitionOffset(Partition, 1));
+            var message = consumer.Consume(Wait.Hang);
+            marks.OnAssigned(Partition.Topic, TopicIds.Read(consumer, [Partition.Topic], Wait.Hang)[Partition.Topic]);
+            return marks.Of(message);
+        }
     }
 
     private RunningInput Start(KafkaOptions options) => new(options, _sink, _home["state"]);

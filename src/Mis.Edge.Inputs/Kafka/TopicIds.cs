@@ -1,0 +1,16 @@
+using Confluent.Kafka;
+
+namespace Massif.Mis.Edge.Inputs.Kafka;
+
+/// <summary>Asks the brokers for the IDs of topics. A topic that is recreated gets another; before Kafka 2.8 all have the same.</summary>
+internal static class TopicIds
+{
+    /// <summary>Returns the ID of each topic. Blocks the calling thread.</summary>
+    /// <exception cref="KafkaException">The brokers do not answer, or lack one of the topics.</exception>
+    public static Dictionary<string, string> Read(IClient client, IEnumerable<string> topics, TimeSpan timeout)
+    {
+        using var admin = new DependentAdminClientBuilder(client.Handle).Build();
+        var describing = admin.DescribeTopicsAsync(TopicCollection.OfTopicNames(topics), new() { RequestTimeout = timeout });
+        return describing.GetAwaiter().GetResult().TopicDescriptions.ToDictionary(topic => topic.Name, topic => $"{topic.TopicId}");
+    }
+}
