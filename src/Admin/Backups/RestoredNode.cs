@@ -6,8 +6,8 @@ namespace Massif.Admin;
 internal static class RestoredNode
 {
     private const string ReadAgain =
-        "Inputs that read files, the journal or containers resume from about a second before the backup. What they had read " +
-        "after that is read again, even if it was already delivered.";
+        "Inputs that read files, the journal or containers resume from about a second before the backup. Of what they read " +
+        "again, the edge repeats only what the cores cannot confirm.";
 
     private const string OwnFiles =
         "Other files that its node.yaml names, such as parsers, tokens and certificates of inputs, are not in the backup.";
@@ -38,8 +38,8 @@ internal static class RestoredNode
         ],
         ("edge", false) =>
         [
-            "The spool is not in this backup: events that were not delivered when the edge was lost are gone, unless an input reads them " +
-            "again.",
+            "The spool is not in this backup: events that were not delivered when the edge was lost are gone. Inputs read only those " +
+            "again that came after the backup.",
             ReadAgain,
             OwnFiles,
         ],

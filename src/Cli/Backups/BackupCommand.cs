@@ -22,7 +22,11 @@ internal static class BackupCommand
             HelpName = "FILE",
             Required = true,
         };
-        var spool = new Option<bool>("--spool") { Description = "Include the spool of an edge. The edge can keep running." };
+        var spool = new Option<bool>("--spool") { Description = "Include the spool of an edge, which is the default." };
+        var noSpool = new Option<bool>("--no-spool")
+        {
+            Description = "Leave out the spool of an edge. A restore then loses its undelivered events, even those of files.",
+        };
         var recipients = RecipientOption.Create("--encrypt-to");
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var file = new Argument<string>("FILE")
@@ -37,10 +41,11 @@ internal static class BackupCommand
             "how it has voted.\n\n" +
             "Exit status:\n0: The backup was written.\n1: A file could not be read or written.\n2: Invalid arguments or configuration.")
         {
-            file, node, spool, recipients, json,
+            file, node, spool, noSpool, recipients, json,
         };
         command.Validators.Add(result =>
         {
+            if (result.GetValue(spool) && result.GetValue(noSpool)) result.AddError("Specify --spool or --no-spool, not both.");
             if (result.GetResult(file)?.Tokens is [{ Value: var name }] && name.EndsWith(".age", StringComparison.OrdinalIgnoreCase)
                 && result.GetResult(recipients) is null)
             {
@@ -48,18 +53,20 @@ internal static class BackupCommand
             }
         });
         command.SetAction(parse => Run(
-            parse, parse.GetValue(node)!, parse.GetValue(file)!, parse.GetValue(spool), parse.GetValue(json),
+            parse, parse.GetValue(node)!, parse.GetValue(file)!, WantsSpool(parse), parse.GetValue(json),
             [.. parse.GetValue(recipients)!.Select(Age.ParseRecipient)]));
         return command.WithExamples(
             "massif backup -c /etc/massif/nodes/core1/node.yaml core1.tgz",
-            "massif backup -c /etc/massif/nodes/edge1/node.yaml --spool edge1.tgz  # include events that are not yet delivered",
             "massif backup -c /etc/massif/nodes/core1/node.yaml - | gpg --symmetric --output core1.tgz.gpg  # encrypt the backup");
+
+        bool? WantsSpool(ParseResult parse) => parse.GetValue(spool) ? true : parse.GetValue(noSpool) ? false : null;
     }
 
-    private static int Run(ParseResult parse, string nodeFile, string file, bool withSpool, bool json, PublicKey[] recipients)
+    private static int Run(ParseResult parse, string nodeFile, string file, bool? wantsSpool, bool json, PublicKey[] recipients)
     {
         var (files, domain) = ConsoleFiles.IsConsole(nodeFile) ? LoadConsole(nodeFile) : LoadNode(nodeFile);
         var console = parse.InvocationConfiguration;
+        var withSpool = wantsSpool ?? files.Role == "edge"; // The read positions are past the lines that only the spool has.
         if (withSpool && files.Role != "edge")
             throw Failure.Invalid($"--spool: {files.Id} is a {files.Role}, and only an edge has a spool");
         if (domain.Find(files.Id) is { Role: NodeRole.Core, Warden: not null })

@@ -23,7 +23,7 @@ public sealed class BackupCommandTests : IDisposable
 
     [Theory]
     [InlineData("core1", "does not vote until the next epoch")]
-    [InlineData("edge1", "events that were not delivered when the edge was lost are gone")]
+    [InlineData("edge1", "sends the events of this spool that were not delivered")]
     [InlineData("gateway1", "resumes from the position stored by the cores")]
     [InlineData("relay1", "does everything that it did before")]
     public async Task A_restored_node_has_the_same_files_and_is_told_what_it_may_do(string id, string told)
@@ -101,12 +101,23 @@ public sealed class BackupCommandTests : IDisposable
         string[] kept = ["data/enforcers/own/192.0.2.1.run", "data/inputs/logs/position", "data/sources/state.json"];
         foreach (var name in kept.Append("data/spool_bulk_1-1.log").Append("data/inputs/logs/position.new").Append("data/commands.stop"))
             _directory.Write($"domain/nodes/edge1/{name}", name);
-        var (_, output, _) = await BackUpAsync("edge1", "--json", "--spool");
+        var (_, output, _) = await BackUpAsync("edge1", "--json");
         var names = JsonDocument.Parse(output).RootElement.GetProperty("files").EnumerateArray()
             .Select(file => file.GetProperty("name").GetString()!).ToList();
         Assert.Equal([.. kept, "data/spool_bulk_1-1.log"], names.Take(kept.Length + 1));
         Assert.Contains("data/commands.stop", names);
         Assert.DoesNotContain("data/inputs/logs/position.new", names);
+    }
+
+    [Fact]
+    public async Task A_backup_without_the_spool_says_what_a_restore_loses()
+    {
+        _directory.Write("domain/nodes/edge1/data/spool_bulk_1-1.log", "events");
+        Assert.Equal(2, (await BackUpAsync("edge1", "--spool", "--no-spool")).Code);
+        var (_, output, _) = await BackUpAsync("edge1", "--no-spool");
+        Assert.Contains("events that were not delivered when the edge was lost are gone", output, StringComparison.Ordinal);
+        await RestoreAsync();
+        Assert.Empty(Directory.GetFiles(Path.Combine(Restored, "data"), "spool_*"));
     }
 
     [Fact]
