@@ -22,7 +22,7 @@ internal sealed record QueuedMessages(long First, IReadOnlyList<ReadOnlyMemory<b
 /// <remarks>
 /// Messages are numbered from 1, and the files have blocks of consecutive ones. Beside them stands up to which number the edge has
 /// acknowledged them. After a crash the last quarter of a second before it may be missing there, so these messages are sent again.
-/// A block's marks are in the record before it, and count only together with it (X1). Every file begins with a snapshot of them. Both
+/// A block's marks are in the record before it, and count only together with it (M1). Every file begins with a snapshot of them. Both
 /// follow a place, because releases without marks read any record but a block as a place, and ignore what follows it.
 /// </remarks>
 internal sealed class MessageQueue

@@ -1,41 +1,41 @@
 # Defects in the rules by which an agent's lines arrive exactly once (docs/internals/protocols/fleet.md).
 
-- name: The queue forgets the marks of its blocks (X1)
+- name: The queue forgets the marks of its blocks (M1)
   patches:
     - file: src/Mis.Edge.Agent/MessageQueue.cs
       find: 'marks.Block == address'
       replace: 'marks.Block > address'
   test: AgentMarkTests.X1_each_line_arrives_once_although_the_agent_crashes_and_reads_from_an_old_position
 
-- name: A mark counts without its block (X1)
+- name: A mark counts without its block (M1)
   patches:
     - file: src/Mis.Edge.Agent/MessageQueue.cs
       find: 'if (kind == MarksRecord) _restoredMarks = (RecordLog.After(address, body.Length), body[PlaceBytes..].ToArray());'
       replace: 'if (kind == MarksRecord) _marks.Apply(body[PlaceBytes..]);'
   test: MessageQueueTests.After_a_power_failure_the_mark_is_that_of_the_last_message_also_when_its_file_is_gone
 
-- name: A mark covers a line that the pipeline keeps (X1)
+- name: A mark covers a line that the pipeline keeps (M1)
   patches:
     - file: src/Mis.Edge.Agent/AgentHost.cs
       find: "        if (_events?.Pipeline.NextRelease is not null) mark = default;\n"
       replace: ''
   test: AgentMarkTests.X1_no_mark_covers_a_line_that_the_pipeline_keeps
 
-- name: Agents share their origins (X2)
+- name: Agents share their origins (M2)
   patches:
-    - file: src/Mis.Edge/Fleet/AgentClaims.cs
+    - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: '/{agent}"'
       replace: '/{agent.Length}"'
   test: AgentMarkTests.X2_an_agent_cannot_claim_the_origin_of_another
 
-- name: An earlier session keeps its origin (X2)
+- name: An earlier session keeps its origin (M2)
   patches:
-    - file: src/Mis.Edge/Fleet/AgentClaims.cs
+    - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: 'holder != number'
       replace: 'holder < 0'
   test: AgentMarkTests.X2_a_claim_ends_the_session_that_had_the_origin
 
-- name: An agent believes acknowledgments that are in doubt (X3)
+- name: An agent believes acknowledgments that are in doubt (M3)
   patches:
     - file: src/Mis.Edge.Agent/Marks/SessionClaims.cs
       find: 'Math.Min(least, doubt.FirstMessage)'
@@ -43,7 +43,7 @@
   test: AgentMarkTests.X4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
   arguments: [2]
 
-- name: A link checks only its own message (X4)
+- name: A link checks only its own message (M4)
   patches:
     - file: src/Mis.Edge.Agent/Marks/Link.cs
       find: '(ulong)last)'
@@ -51,9 +51,9 @@
   test: AgentMarkTests.X4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
   arguments: [6]
 
-- name: A link that the session was not told drops its messages (X5)
+- name: A link that the session was not told drops its messages (M5)
   patches:
-    - file: src/Mis.Edge/Fleet/AgentClaims.cs
+    - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: 'number > claim.Highest'
       replace: 'number < 0'
   test: AgentMarkTests.X5_a_mark_from_elsewhere_drops_nothing

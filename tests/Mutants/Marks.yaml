@@ -110,14 +110,14 @@
 
 - name: A collector without a position continues the old reading
   patches:
-    - file: src/Mis.Edge.Collectors/PositionFile.cs
+    - file: src/Mis.Edge.Collectors/Running/PositionFile.cs
       find: 'SaltOf(reading)'
       replace: 'SaltOf(Prefix)'
   test: CollectorMarksTests.A_record_is_stored_again_only_after_the_position_is_deleted
 
 - name: A collector does not save its reading before its first record
   patches:
-    - file: src/Mis.Edge.Collectors/PositionFile.cs
+    - file: src/Mis.Edge.Collectors/Running/PositionFile.cs
       find: 'else Save(InputOrigins.NewId(), position ?? (IsLost ? Lost : None));'
       replace: 'else if (position is null) Use(InputOrigins.NewId());'
   test: CollectorMarksTests.A_crash_before_the_first_position_repeats_nothing_and_is_no_loss

@@ -16,21 +16,21 @@
 
 - name: A response without a length is cut instead of rejected
   patches:
-    - file: src/Mis.Edge.Collectors/Http/ServiceTransport.cs
+    - file: src/Mis.Edge.Collectors/Http/Transport/ServiceTransport.cs
       find: 'if (length > bytesMax) return null;'
       replace: 'if (length > bytesMax) break;'
   test: OktaTests.A_bad_page_is_named_and_does_not_move_the_cursor
 
 - name: An HTML page counts as an empty page
   patches:
-    - file: src/Mis.Edge.Collectors/Http/ServiceResponse.cs
+    - file: src/Mis.Edge.Collectors/Http/Transport/ServiceResponse.cs
       find: 'if (JsonSlices.IsValid(Body)) return Body;'
       replace: 'if (JsonSlices.IsValid(Body)) return Body; else if (Body.Span.StartsWith("<"u8)) return "[]"u8.ToArray();'
   test: OktaTests.A_bad_page_is_named_and_does_not_move_the_cursor
 
 - name: The cursor is saved before its records are durable
   patches:
-    - file: src/Mis.Edge.Collectors/CollectorSink.cs
+    - file: src/Mis.Edge.Collectors/Running/CollectorSink.cs
       find: 'if (_pending > 0) await'
       replace: 'if (_pending > 0 && position is null) await'
   test: OktaTests.The_cursor_waits_until_the_records_are_durable

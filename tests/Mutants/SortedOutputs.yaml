@@ -2,70 +2,70 @@
 
 - name: A sorted output does not wait (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'new SortKey(agreed - _wait!.Value)'
       replace: 'new SortKey(agreed)'
   test: TimeSorterTests.Events_leave_by_time_once_agreed_time_has_passed_them_by_the_wait
 
 - name: A late event has no mark (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'number, EventPlacement.Late'
       replace: 'number, EventPlacement.InOrder'
   test: TimeSorterTests.A_wrong_clock_marks_only_its_own_events_and_holds_nothing_back
 
 - name: An event from a clock that is far ahead waits for its time (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'key.Time > batch.Head.Time + SortCursor.LeadNanoseconds'
       replace: 'key.Time == long.MaxValue'
   test: TimeSorterTests.A_wrong_clock_marks_only_its_own_events_and_holds_nothing_back
 
 - name: A full buffer moves the frontier to the time that an edge claims (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'ReleaseBefore(oldest.Head.Time + 1,'
       replace: 'ReleaseBefore(long.MaxValue,'
   test: TimeSorterTests.A_full_buffer_shortens_the_wait_but_not_to_the_time_that_a_flooding_edge_claims
 
 - name: Any number of bytes waits (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: ' || _bytes > _maxBytes || '
       replace: ' || '
   test: TimeSorterTests.A_full_buffer_shortens_the_wait_but_not_to_the_time_that_a_flooding_edge_claims
 
 - name: Any number of positions waits (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: ' || _consumed - oldest.Value.Position >= SortCursor.MaxSpan'
       replace: ' || oldest is null'
   test: TimeSorterTests.No_event_waits_for_more_positions_than_a_core_visits_after_an_erasure
 
 - name: Events wait across a gap (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: '(item.GapFrom > 0 || item.Head?.Time'
       replace: '(item.Head?.Time'
   test: TimeSorterTests.What_waits_is_written_before_a_gap
 
 - name: The frontier stays ahead after a reset of time (F12)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'wasReset || '
       replace: ''
   test: TimeSorterTests.After_a_reset_of_time_nothing_stalls_and_new_events_are_not_late
 
 - name: A position counts as written while its events wait (F13)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: '? oldest.Value.Position - 1 : _consumed'
       replace: '? _consumed : _consumed'
   test: TimeSorterTests.A_sorter_that_begins_after_any_step_takes_the_same_further_steps
 
 - name: A restart writes again what was before the cursor (F13)
   patches:
-    - file: src/Outputs/Sorting/TimeSorter.cs
+    - file: src/Outputs/Gateway/TimeSorter.cs
       find: 'if (isReplayed) leaving.Clear();'
       replace: ''
   test: TimeSorterTests.A_sorter_that_begins_after_any_step_takes_the_same_further_steps

@@ -19,7 +19,7 @@ internal static class CollectorEntry
         var edge = Regex.Match(text, $"(?m)^edge:{RestOfKeyLine}{NextIndent}");
         var indent = edge.Groups["indent"].Value;
         if (indent.Length == 0 || edge.Groups["first"].Value == "{") throw NotInBlocks(lines);
-        var key = new Regex($"(?m)^{indent}collectors:(?<block>{RestOfKeyLine}(?:{NextIndent})?)?").Match(text, edge.Index);
+        var key = new Regex($"(?m)^{Regex.Escape(indent)}collectors:(?<block>{RestOfKeyLine}(?:{NextIndent})?)?").Match(text, edge.Index);
         if (!key.Success) return text.Insert(edge.Index + edge.Length, $"{indent}collectors:{newline}{Item(indent + indent)}");
         if (!key.Groups["block"].Success || key.Groups["first"].Value == "[") throw NotInBlocks(lines);
         return text.Insert(key.Index + key.Length, Item(key.Groups["first"].Value == "-" ? key.Groups["indent"].Value : indent + indent));

@@ -17,7 +17,7 @@ public readonly ref struct MessageFrame(ReadOnlySpan<byte> bytes, EventFlags fla
     public bool IsOfAgent { get; init; }
 
     /// <summary>Gets the mark that an agent has sent with it.</summary>
-    public Relp.RelpMark Mark { get; init; }
+    public RelpMark Mark { get; init; }
 }
 
 /// <summary>Cuts the byte stream of one connection into messages.</summary>

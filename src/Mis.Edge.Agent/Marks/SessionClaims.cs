@@ -2,7 +2,7 @@ using Massif.Get.Framing.Relp;
 
 namespace Massif.Mis.Edge.Agent;
 
-/// <summary>The origins that an agent has claimed in one session, and which acknowledgments it can believe (X2 to X4).</summary>
+/// <summary>The origins that an agent has claimed in one session, and which acknowledgments it can believe (M2 to M4).</summary>
 /// <remarks>
 /// The edge acknowledges and drops every message up to the numbers that it has stored. Those may stem from a clone or from an earlier life
 /// of this machine. So the origin is in doubt, and its messages stay queued, until the agent has come across the same numbers itself.

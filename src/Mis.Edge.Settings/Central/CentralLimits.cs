@@ -40,9 +40,6 @@ internal sealed record CentralLimits(string File, IReadOnlyList<InputOptions> In
         return limits;
     }
 
-    public static bool IsPlain(string path) =>
-        path.StartsWith('/') && !path.Any(char.IsControl) && !path.Split('/').Any(name => name is "." or "..");
-
     /// <summary>Returns the <c>InputContext.FileGuard</c>. It compares inodes, because any of the paths can contain links.</summary>
     public Func<string, string?> Guard(string data, string? keyFile)
     {
@@ -71,7 +68,7 @@ internal sealed record CentralLimits(string File, IReadOnlyList<InputOptions> In
     };
 
     private static FilePattern? DirectoryOf(string text) =>
-        IsPlain(text) && !text.AsSpan().ContainsAny('*', '?') ? new(text.TrimEnd('/') + "/") : null;
+        PlainPath.IsPlain(text) && !text.AsSpan().ContainsAny('*', '?') ? new(text.TrimEnd('/') + "/") : null;
 
     private static (int, int)? PortsOf(string text) => text.Split('-') is { Length: <= 2 } ends
         && ushort.TryParse(ends[0], CultureInfo.InvariantCulture, out var first) && first > 0

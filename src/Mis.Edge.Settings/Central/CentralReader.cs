@@ -122,7 +122,7 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
 
     private void CheckPath(YamlMap entry, YamlNode node)
     {
-        if (node is not YamlScalar { Text: var path } || !CentralLimits.IsPlain(path) || path.Split("**").Length > 2)
+        if (node is not YamlScalar { Text: var path } || !PlainPath.IsPlain(path) || path.Split("**").Length > 2)
             entry.Error(node, "must be an absolute path without . and .., and with at most one **");
         else if (limits?.Paths.Any(root => $"{path}/".StartsWith(root.Text, StringComparison.Ordinal)) == false)
             entry.Error(node, $"{path} is outside this node's fleet.paths");

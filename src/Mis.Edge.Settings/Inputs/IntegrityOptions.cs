@@ -69,7 +69,7 @@ public sealed record IntegrityOptions(string Name) : InputOptions(Name)
     {
         var names = text.Split('/', StringSplitOptions.RemoveEmptyEntries);
         if (names is [.. var above, "**"]) names = above;
-        var isValid = CentralLimits.IsPlain(text) && !Array.Exists(names, one => one.Contains("**", StringComparison.Ordinal));
+        var isValid = PlainPath.IsPlain(text) && !Array.Exists(names, one => one.Contains("**", StringComparison.Ordinal));
         return isValid ? "/" + string.Join('/', names) : null;
     }
 

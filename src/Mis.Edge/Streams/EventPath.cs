@@ -8,7 +8,6 @@ using Massif.Get.Records;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Enforcement;
-using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Members;

@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Outputs.Sorting;
 using Massif.Reb.Wire;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;

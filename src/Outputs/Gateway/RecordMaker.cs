@@ -6,7 +6,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Outputs.Formats;
-using Massif.Outputs.Sorting;
 using Massif.Reb.Wire;
 
 namespace Massif.Outputs.Gateway;

@@ -38,7 +38,7 @@ public sealed class CollectorTests
         await UntilAsync("collector error at edge1: idp: .*HTTP 401", "status");
         await UntilAsync("collectors.*HTTP 401", "check");
         Assert.Contains(
-            "# TYPE massif_collector_failed_rounds gauge", (await it.AskAsync("edge1", "/metrics")).Text, StringComparison.Ordinal);
+            "# TYPE massif_collector_failed_rounds gauge", (await it.AskAsync("edge1", "metrics")).Text, StringComparison.Ordinal);
         await File.WriteAllTextAsync(token, okta.Token);
         await it.DeliveredAsync("the collector has caught up", 1, "core1");
         Assert.Empty(await it.LinesAsync("core1", "okta-secret"));

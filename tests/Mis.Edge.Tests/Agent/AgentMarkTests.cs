@@ -2,7 +2,7 @@ using Massif.Domain;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 
-/// <summary>The rules X1 to X5 of docs/internals/protocols/fleet.md: an enrolled agent's lines arrive once, and are never lost.</summary>
+/// <summary>The rules M1 to M5 of docs/internals/protocols/fleet.md: an enrolled agent's lines arrive once, and are never lost.</summary>
 public sealed class AgentMarkTests : IDisposable
 {
     private readonly AgentAndEdge _edge = new(featureLevel: FeatureLevels.Newest, listener: "agents");

@@ -1,7 +1,6 @@
 using System.Text;
 using Massif.Events;
 using Massif.Outputs.Gateway;
-using Massif.Outputs.Sorting;
 using Massif.Reb.Protocol;
 
 namespace Massif.Outputs.Tests.Sorting;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using Massif.Outputs.Gateway;
-using Massif.Outputs.Sorting;
 
 namespace Massif.Simulation;
 

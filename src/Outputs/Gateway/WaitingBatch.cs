@@ -3,7 +3,7 @@ using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
-namespace Massif.Outputs.Sorting;
+namespace Massif.Outputs.Gateway;
 
 /// <summary>The events of one item, and which of them still wait for their place in a sorted output.</summary>
 internal sealed class WaitingBatch

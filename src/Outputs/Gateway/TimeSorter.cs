@@ -1,9 +1,8 @@
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
 
-namespace Massif.Outputs.Sorting;
+namespace Massif.Outputs.Gateway;
 
 /// <summary>Sorts the events of one output by trusted time and ID (F12, F13).</summary>
 /// <remarks>

@@ -1,11 +1,12 @@
+using Massif.Get.Framing;
 using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
 using Massif.Storage.Marks;
 
-namespace Massif.Mis.Edge.Fleet;
+namespace Massif.Mis.Edge;
 
-/// <summary>Gives each origin of an enrolled agent to one session at a time (X2).</summary>
+/// <summary>Gives each origin of an enrolled agent to one session at a time (M2).</summary>
 /// <remarks>Only that session can then raise the origin's marks, so it knows of every mark for which its messages are dropped.</remarks>
 /// <param name="connections">The connections of the edge.</param>
 /// <param name="repeats">Has the stored marks.</param>
@@ -26,7 +27,7 @@ internal sealed class AgentClaims(SenderConnections connections, RepeatFilter re
         var (slot, number) = sent;
         if (number == 0 || connection.Claims is not { } claims || slot >= claims.Count) return true;
         var claim = claims[slot];
-        // The agent cannot verify a mark that has come from elsewhere since its claim (X5).
+        // The agent cannot verify a mark that has come from elsewhere since its claim (M5).
         if (number > claim.Highest && number <= repeats.HighestNumber(connection.Input, connection.Tenant, claim.Origin)) return true;
         return repeats.TryAdmit(connection.Input, connection.Tenant, new(claim.Origin, number), out mark);
     }
