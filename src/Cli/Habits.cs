@@ -36,7 +36,7 @@ internal static class Habits
         var (yes, dryRun, path) = (Find(Confirmation.Yes), Find(Confirmation.DryRun), CommandPage.PathOf(command));
         if (Find(DomainLocation.OptionName) is not null && Find("--tenant") is null && IsPerTenant(path)) command.Add(new TenantOption());
         if ((yes ?? dryRun) is null && !Verbs.Any(verb => path.EndsWith($" {verb}", StringComparison.Ordinal))) return;
-        if (yes is null) command.Add(new Option<bool>(Confirmation.Yes, "-y") { Description = "Proceed at once. It never prompts." });
+        if (yes is null) command.Add(new Option<bool>(Confirmation.Yes, "-y") { Description = Help.NeverPrompts });
         if (dryRun is null) command.Add(Confirmation.DryRunOption());
 
         Option? Find(string name) => command.Options.FirstOrDefault(option => option.Name == name || option.Aliases.Contains(name));

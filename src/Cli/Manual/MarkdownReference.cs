@@ -10,6 +10,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
     // Most commands have it, so it is described once and named in their synopses.
     private const string DomainOption = $"{DomainLocation.OptionName} DIR";
     private const string TenantLabel = "--tenant NAME";
+    private const string TimeoutLabel = "--timeout N";
 
     /// <summary>Prints the reference for all commands.</summary>
     public void Write(CommandPage root)
@@ -19,7 +20,14 @@ internal sealed partial class MarkdownReference(TextWriter output)
         Body(root, "##");
         Block(["## Conventions"]);
         foreach (var paragraph in Conventions.Paragraphs) Prose(paragraph);
-        Table("Common option", [($"`{DomainOption}`", DomainLocation.Help), ($"`{TenantLabel}`", TenantOption.CommonHelp)]);
+        Table(
+            "Common option",
+            [
+                ($"`{DomainOption}`", DomainLocation.Help),
+                ($"`{TenantLabel}`", TenantOption.CommonHelp),
+                ($"`{TimeoutLabel}`", OperatorAccess.TimeoutHelp),
+                ("`-y, --yes`", Help.SkipsPrompt),
+            ]);
         foreach (var page in root.Groups.SelectMany(group => group.Pages).SelectMany(command => command.Tree))
         {
             Block([$"{(page.Path.Split(' ').Length == 2 ? "##" : "###")} {page.Path}"]);
@@ -52,11 +60,15 @@ internal sealed partial class MarkdownReference(TextWriter output)
         var hasDomain = options.Count < page.Options.Count;
         var hasTenant = options.RemoveAll(option => option.Text == TenantOption.Help) > 0;
         var hasDryRun = options.RemoveAll(option => option.Text == Confirmation.DryRunHelp) > 0;
+        var hasYes = options.RemoveAll(option => option.Text is Help.SkipsPrompt or Help.NeverPrompts) > 0;
+        var hasTimeout = options.RemoveAll(option => option.Text == OperatorAccess.TimeoutHelp) > 0;
         string?[] parts =
         [
             hasDomain ? DomainOption : null,
             hasTenant ? TenantLabel : null,
             hasDryRun ? Confirmation.DryRun : null,
+            hasYes ? Confirmation.Yes : null,
+            hasTimeout ? TimeoutLabel : null,
             options.Count > 0 ? "OPTIONS" : null,
         ];
         var others = string.Join(' ', parts.OfType<string>().DefaultIfEmpty(DomainOption).Select(part => $"[{part}]"));

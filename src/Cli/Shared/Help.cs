@@ -6,6 +6,9 @@ namespace Massif.Cli;
 /// <summary>Help texts that commands share, and the examples and headings that are attached to them.</summary>
 internal static class Help
 {
+    /// <summary>The help of <c>--yes</c>, in a command that prompts and in one that does not.</summary>
+    public const string SkipsPrompt = "Do not prompt for confirmation.", NeverPrompts = "Proceed at once. It never prompts.";
+
     private static readonly ConditionalWeakTable<Command, string[]> Examples = [];
     private static readonly ConditionalWeakTable<Command, string> Groups = [];
     private static readonly ConditionalWeakTable<Command, (string Title, string[] Names)[]> ShortLists = [];
@@ -29,7 +32,7 @@ internal static class Help
         ShortLists.TryGetValue(command, out var groups) ? groups : null;
 
     /// <summary>Creates the option <c>--yes</c>.</summary>
-    public static Option<bool> YesOption() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };
+    public static Option<bool> YesOption() => new("--yes", "-y") { Description = SkipsPrompt };
 
     /// <summary>Adds examples to a command: each is a command line, optionally followed by two spaces, a hash and a remark.</summary>
     public static Command WithExamples(this Command command, params string[] examples)

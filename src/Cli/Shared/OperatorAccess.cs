@@ -14,6 +14,11 @@ namespace Massif.Cli;
 /// <summary>The common options of commands that query a domain: the domain description and the operator's certificate.</summary>
 internal static class OperatorAccess
 {
+    /// <summary>The help of <see cref="TimeoutOption"/>.</summary>
+    public const string TimeoutHelp =
+        "Seconds to wait for each replica, or a duration such as 1m. Default: 2, extended to 10 while more than f replicas have not " +
+        "responded.";
+
     private const int TimeoutSecondsMax = 3600;
 
     /// <summary>Makes the option <c>--domain</c>.</summary>
@@ -22,8 +27,7 @@ internal static class OperatorAccess
     /// <summary>Makes the option <c>--timeout</c>.</summary>
     public static Option<int?> TimeoutOption() => new("--timeout")
     {
-        Description = "Seconds to wait for each replica, or a duration such as 1m. Default: 2, extended to 10 while more than f replicas " +
-            "have not responded.",
+        Description = TimeoutHelp,
         HelpName = "N",
         CustomParser = result =>
         {

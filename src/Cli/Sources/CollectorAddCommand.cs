@@ -38,8 +38,8 @@ internal sealed class CollectorAddCommand
         var add = new CollectorAddCommand(form);
         var command = new Command(
             form.Type,
-            $"Collect {form.Title}. Run this on the edge. It asks for what is missing, tries the credentials, shows the first event, and " +
-            $"stores secrets beside the edge's node.yaml.\n\n{string.Join("\n\n", form.Permissions)}");
+            $"Collect {form.Title}. Run this on the edge, which keeps the secrets. It asks for what is missing, and tries " +
+            $"the credentials.\n\n{string.Join("\n\n", form.Permissions)}");
         Option[] options =
             [.. add._fields.Values, add._name, add._skipTrial, add._edge, OperatorAccess.DomainOption(), Confirmation.DryRunOption()];
         Array.ForEach(options, command.Add);

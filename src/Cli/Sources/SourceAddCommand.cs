@@ -6,7 +6,6 @@ using System.Text.RegularExpressions;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Cli;
 

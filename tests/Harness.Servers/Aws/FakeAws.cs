@@ -22,8 +22,6 @@ public sealed class FakeAws : IAsyncDisposable
 
     public FakeQueue Queue { get; }
 
-    public FakeRoles Roles { get; } = new();
-
     public Uri Endpoint => new(_server.Urls.Single());
 
     public Uri QueueUrl => new(Endpoint, "111122223333/logs");
@@ -42,6 +40,6 @@ public sealed class FakeAws : IAsyncDisposable
         if (context.Request.Headers.ContainsKey("X-Amz-Target")) return Queue.RespondAsync(context);
         return context.Request.Headers.Authorization.ToString().StartsWith("AWS4-", StringComparison.Ordinal)
             ? Bucket.RespondAsync(context)
-            : Roles.RespondAsync(context);
+            : FakeRoles.RespondAsync(context);
     }
 }

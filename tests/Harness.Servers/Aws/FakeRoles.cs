@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Tests.Support;
 
 /// <summary>STS, the agent of EKS Pod Identity and the instance metadata service. Each issues a key that is named after it.</summary>
-public sealed class FakeRoles
+public static class FakeRoles
 {
     /// <summary>The token of the service account.</summary>
     public const string Token = "token-of-the-pod";
@@ -14,7 +14,7 @@ public sealed class FakeRoles
 
     private static string Expiration => DateTime.UtcNow.AddHours(6).ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
-    internal async Task RespondAsync(HttpContext context)
+    internal static async Task RespondAsync(HttpContext context)
     {
         var request = context.Request;
         var hasSession = request.Headers["X-aws-ec2-metadata-token"] == Session;

@@ -64,7 +64,7 @@ public sealed class Microsoft365Tests : IAsyncLifetime, IDisposable
         _rig.Options = _rig.Options with { Feeds = [_rig.Options.Feeds[^1]] };
         await _rig.FailAsync(CollectorFailure.Response, "AF20050");
         Assert.Equal("a", _rig.Values("Id"));
-        Assert.Equal(count > 50, _rig.Gaps.Texts().Any());
+        Assert.Equal(count > 50, _rig.Gaps.Texts().Count > 0);
 
         for (var round = 0; await Record.ExceptionAsync(_rig.CatchUpAsync) is CollectorException; round++) Assert.InRange(round, 0, 100);
         Assert.Contains(_rig.Gaps.Texts(), text => text.Contains("are lost", StringComparison.Ordinal));
