@@ -70,8 +70,7 @@ internal sealed class MessageQueue
         (_disk, _bytesMax, _stopAtFreePercent) = (disk, bytesMax, stopAtFreePercent);
         _log = RecordLog.Open(disk, "queue", (int)Math.Clamp(bytesMax / 8, FileBytesMin, RecordLog.FileBytesDefault / 4));
         (Acknowledged, Next, _next) = (1, 1, RecordLog.FirstOf(Math.Max(1, _log.OldestFile)));
-        // Every file begins with a place. Only in the newest one it can be missing, after a crash.
-        _log.Scan(RecordLog.FirstOf(Math.Max(1, _log.NewestFile - 1)), Restore);
+        _log.Scan(RecordLog.FirstOf(FindLastPlace()), Restore);
         (Durable, _writtenNext, _expected) = (Next, Next, Acknowledged);
         (_saved, _restoredMarks) = ((Acknowledged, _next), null);
         BeginFile(); // Behind a file that ends with a crash.
@@ -249,6 +248,16 @@ internal sealed class MessageQueue
 
     private long OutsideGaps(long first, long end) =>
         end - first - _gaps.Sum(gap => Math.Max(0, Math.Min(end, gap.End) - Math.Max(first, gap.First)));
+
+    /// <summary>
+    /// Returns the newest complete file that begins with a place. Each crash during a start can leave a file without one.
+    /// </summary>
+    private long FindLastPlace()
+    {
+        var file = _log.NewestFile - 1;
+        while (file > _log.OldestFile && _log.Read(RecordLog.FirstOf(file), out _, out _) != LogReadResult.Read) file--;
+        return Math.Max(1, file);
+    }
 
     private void Restore(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
     {

@@ -5,7 +5,7 @@
     - file: src/Mis.Edge.Agent/MessageQueue.cs
       find: 'marks.Block == address'
       replace: 'marks.Block > address'
-  test: AgentMarkTests.X1_each_line_arrives_once_although_the_agent_crashes_and_reads_from_an_old_position
+  test: AgentMarkTests.M1_each_line_arrives_once_although_the_agent_crashes_and_reads_from_an_old_position
 
 - name: A mark counts without its block (M1)
   patches:
@@ -19,28 +19,28 @@
     - file: src/Mis.Edge.Agent/AgentHost.cs
       find: "        if (_events?.Pipeline.NextRelease is not null) mark = default;\n"
       replace: ''
-  test: AgentMarkTests.X1_no_mark_covers_a_line_that_the_pipeline_keeps
+  test: AgentMarkTests.M1_no_mark_covers_a_line_that_the_pipeline_keeps
 
 - name: Agents share their origins (M2)
   patches:
     - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: '/{agent}"'
       replace: '/{agent.Length}"'
-  test: AgentMarkTests.X2_an_agent_cannot_claim_the_origin_of_another
+  test: AgentMarkTests.M2_an_agent_cannot_claim_the_origin_of_another
 
 - name: An earlier session keeps its origin (M2)
   patches:
     - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: 'holder != number'
       replace: 'holder < 0'
-  test: AgentMarkTests.X2_a_claim_ends_the_session_that_had_the_origin
+  test: AgentMarkTests.M2_a_claim_ends_the_session_that_had_the_origin
 
 - name: An agent believes acknowledgments that are in doubt (M3)
   patches:
     - file: src/Mis.Edge.Agent/Marks/SessionClaims.cs
       find: 'Math.Min(least, doubt.FirstMessage)'
       replace: 'least'
-  test: AgentMarkTests.X4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
+  test: AgentMarkTests.M4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
   arguments: [2]
 
 - name: A link checks only its own message (M4)
@@ -48,7 +48,7 @@
     - file: src/Mis.Edge.Agent/Marks/Link.cs
       find: '(ulong)last)'
       replace: '0UL)'
-  test: AgentMarkTests.X4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
+  test: AgentMarkTests.M4_a_reverted_agent_loses_no_line_that_has_the_number_of_another
   arguments: [6]
 
 - name: A link that the session was not told drops its messages (M5)
@@ -56,4 +56,11 @@
     - file: src/Mis.Edge/Streams/AgentClaims.cs
       find: 'number > claim.Highest'
       replace: 'number < 0'
-  test: AgentMarkTests.X5_a_mark_from_elsewhere_drops_nothing
+  test: AgentMarkTests.M5_a_mark_from_elsewhere_drops_nothing
+
+- name: A start looks for its place only in the two newest files
+  patches:
+    - file: src/Mis.Edge.Agent/MessageQueue.cs
+      find: 'while (file > _log.OldestFile &&'
+      replace: 'while (file > _log.NewestFile &&'
+  test: MessageQueueTests.Power_failures_during_several_starts_in_a_row_keep_the_numbers

@@ -52,9 +52,9 @@ public sealed class PairWorldTests : IDisposable
 
         _other.Read("first", new(Origin: 7, Number: 1));
         _other.Read("second", new(Origin: 7, Number: 2));
-        _world.Pass(15_000);
 
-        Assert.Equal(["first", "second"], _world.Delivered.Order(StringComparer.Ordinal)); // The world refuses a duplicate.
+        Assert.Null(Record.Exception(() => _world.Pass(15_000))); // The world refuses a duplicate.
+        Assert.Equal(["first", "second"], _world.Delivered.Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -11,10 +11,13 @@ public sealed class AgentMarkTests : IDisposable
 
     public void Dispose() => _edge.Dispose();
 
-    [Fact]
-    public void X1_each_line_arrives_once_although_the_agent_crashes_and_reads_from_an_old_position()
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 20)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void M1_each_line_arrives_once_although_the_agent_crashes_and_reads_from_an_old_position(int seed)
     {
-        var (random, agent, lines) = (new Random(7), new MarkingAgent(_edge), Lines("a", 1, 300));
+        var (random, agent, lines) = (new Random(seed), new MarkingAgent(_edge), Lines("a", 1, 300));
         for (var end = 3; end <= lines.Length; end += 3)
         {
             var position = random.Next((int)agent.StoredNumber + 1);
@@ -29,7 +32,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X1_no_mark_covers_a_line_that_the_pipeline_keeps()
+    public void M1_no_mark_covers_a_line_that_the_pipeline_keeps()
     {
         var agent = new MarkingAgent(
             _edge, settings: "pipeline: [{aggregate: {seconds: 10, key: [host.name]}, if: 'message contains \"noise\"'}]");
@@ -38,7 +41,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X3_a_restored_agent_keeps_its_lines_until_it_has_read_the_last_one_of_the_edge_and_repeats_none()
+    public void M3_a_restored_agent_keeps_its_lines_until_it_has_read_the_last_one_of_the_edge_and_repeats_none()
     {
         new MarkingAgent(_edge).Read(1, Lines("a", 1, 10)).Send();
         var restored = new MarkingAgent(_edge);
@@ -53,7 +56,7 @@ public sealed class AgentMarkTests : IDisposable
     [InlineData(2)]
     [InlineData(6)]
     [InlineData(9)]
-    public void X4_a_reverted_agent_loses_no_line_that_has_the_number_of_another(int count)
+    public void M4_a_reverted_agent_loses_no_line_that_has_the_number_of_another(int count)
     {
         string[] before = Lines("a", 1, 4), lost = [.. Lines("b", 5, 5), "line same"];
         string[] after = [.. Lines("c", 5, count - 1), "line same"];
@@ -72,7 +75,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X2_a_claim_ends_the_session_that_had_the_origin()
+    public void M2_a_claim_ends_the_session_that_had_the_origin()
     {
         var (first, second) = (new MarkingAgent(_edge), new MarkingAgent(_edge));
         first.Read(1, "line 1").Send();
@@ -83,7 +86,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X4_clones_that_take_turns_lose_no_line()
+    public void M4_clones_that_take_turns_lose_no_line()
     {
         MarkingAgent[] clones = [new(_edge), new(_edge), new(_edge)];
         var (random, next, expected) = (new Random(3), new int[clones.Length], new HashSet<string>());
@@ -107,7 +110,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X2_an_agent_cannot_claim_the_origin_of_another()
+    public void M2_an_agent_cannot_claim_the_origin_of_another()
     {
         new MarkingAgent(_edge, "web-1").Read(1, "line 1").Send();
         new MarkingAgent(_edge, "web-2").Read(1, "line 1").Send();
@@ -116,7 +119,7 @@ public sealed class AgentMarkTests : IDisposable
     }
 
     [Fact]
-    public void X5_a_mark_from_elsewhere_drops_nothing()
+    public void M5_a_mark_from_elsewhere_drops_nothing()
     {
         var agent = new MarkingAgent(_edge);
         agent.Read(1, "line 1").Send();

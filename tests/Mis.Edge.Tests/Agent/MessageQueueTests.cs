@@ -62,6 +62,21 @@ public sealed class MessageQueueTests
     }
 
     [Fact]
+    public void Power_failures_during_several_starts_in_a_row_keep_the_numbers()
+    {
+        var (random, disk) = (new Random(1), new HostDisk());
+        var queue = new MessageQueue(disk, Limit, 5);
+        queue.Add(Text(queue.Next, 10));
+        queue.Flush();
+        disk = disk.Reopened();
+        for (var start = 0; start < 300; start++)
+        {
+            Assert.Equal(2, new MessageQueue(disk, Limit, 5).Next);
+            disk = disk.Crash(random);
+        }
+    }
+
+    [Fact]
     public void A_full_queue_has_room_again_when_the_edge_has_acknowledged()
     {
         var disk = new HostDisk();

@@ -53,7 +53,9 @@ public sealed class CoreMarksTests
 
         edge.Pass(6_000);
 
-        Assert.Equal([new(Origin, 5)], MarkDeposit.Read(Sent(edge, EnvelopeContent.MarkDeposit)[0])!.Marks);
+        var deposits = Sent(edge, EnvelopeContent.MarkDeposit);
+        Assert.NotEmpty(deposits);
+        Assert.Equal([new(Origin, 5)], MarkDeposit.Read(deposits[0])!.Marks);
     }
 
     [Fact]

@@ -134,7 +134,7 @@ public sealed class S3ListingTests : S3Rig
 
         Assert.InRange(Position!.Length, 1, 200);
         Assert.Empty(Gaps);
-        await CollectAfterAsync(Day);
+        Assert.Null(await Record.ExceptionAsync(() => CollectAfterAsync(Day)));
         Restart();
         await CollectAsync();
         Assert.Contains("s3://logs/a could not be read for 30 days", Assert.Single(Gaps), StringComparison.Ordinal);

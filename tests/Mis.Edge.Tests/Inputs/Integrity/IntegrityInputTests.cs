@@ -131,6 +131,7 @@ public sealed class IntegrityInputTests
         await tree.StartAsync();
         await tree.StopAsync();
         tree.Write("etc/a");
+        tree.Sink.HasMarks = false; // It would drop the repeat.
         tree.Sink.OnDurable = () => Task.FromCanceled(new(canceled: true));
         tree.Begin();
         await tree.Sink.WaitAsync(1);
