@@ -144,7 +144,7 @@
   scenario: SortedOutputs
   replicas: 4
   violates: [ExactlyOnce, MarkedRightly, SameOnAllGateways, Sorted]
-  seed: 0
+  seed: 46
 
 - name: Cores accept a sorted output below its feature level
   patches:
