@@ -211,3 +211,10 @@
       find: 'effects.SendQuestion(next);'
       replace: ''
   test: GapSeriesTests.The_gateway_asks_for_the_digests_before_it_leaves_out_a_position
+
+- name: Only the probed replica can correct its report (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: 'hasChanged : hasFetchedMore)'
+      replace: 'hasChanged : hasFetchedMore && low == 0)'
+  test: ForwardingTests.A_gap_ends_at_what_a_replica_has_fetched_while_another_is_probed

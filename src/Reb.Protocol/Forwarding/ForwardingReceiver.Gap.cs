@@ -7,6 +7,7 @@ public sealed partial class ForwardingReceiver
     private readonly ulong[] _low; // By replica: the lowest position that it still has, as it said; 0 when it said nothing.
     private const int StepsMax = 8; // A Byzantine replica could name one position after another.
     private readonly ulong[] _above; // By replica: the lowest position above the probe that it has, as it said; 0 when it said nothing.
+    private readonly ulong[] _least; // By replica: the lowest of its reports about this gap; 0 when it said nothing.
     private readonly int[] _steps; // By replica: how often its answer was probed.
     private readonly ForwardingSlot _probe; // Of the first position behind a gap.
     private readonly GapWait _wait;
@@ -25,11 +26,13 @@ public sealed partial class ForwardingReceiver
     public Verdict OnGone(ReplicaId from, ulong low, Instant now)
     {
         if (low <= Taken + 1) return Verdict.Old;
+        var hasFetchedMore = low < Math.Min(_least[from.Index], _probeAt);
+        if (_least[from.Index] == 0 || low < _least[from.Index]) _least[from.Index] = low;
         _low[from.Index] = low;
         if (_probeAt > 0 && low > _probeAt && _steps[from.Index] < StepsMax) _above[from.Index] = low;
         if (_server == from) (_server, _itemDue) = (null, null);
         var hasChanged = low > _probeAt || (_probesLowest && low < _probeAt);
-        if (_probeAt > 0 && from == _probed && hasChanged && !_triedAgain.Contains(from))
+        if (_probeAt > 0 && (from == _probed ? hasChanged : hasFetchedMore) && !_triedAgain.Contains(from))
         {
             // It has deleted or fetched more since it last said so. Once, because a Byzantine replica could go on like that.
             (_tried, _triedAgain) = (_tried.Without(from), _triedAgain.With(from));
@@ -114,6 +117,9 @@ public sealed partial class ForwardingReceiver
         }
 
         if (_probesLowest) effects.SendFind(_probed, next); // A replica that is fetching entries corrects its report only when asked.
+        // So the others are asked too. They may have fetched something below the probe.
+        foreach (var replica in _ranks)
+            if (_least[replica.Index] > _probeAt && !_down.Contains(replica)) effects.SendFind(replica, next);
         effects.SendFetch(_probed, _probeAt);
         effects.SendQuestion(_probeAt);
     }
@@ -186,6 +192,7 @@ public sealed partial class ForwardingReceiver
     {
         (_gapDue, _allAsked, _probeAt, _tried, _triedAgain) = (null, false, 0, default, default);
         Array.Clear(_above);
+        Array.Clear(_least);
         Array.Clear(_steps);
         _repeatDue = null;
         _wait.Forget();

@@ -29,6 +29,7 @@ public sealed partial class ForwardingReceiver
         (Taken, Written) = (written, written);
         _slots = [.. Enumerable.Range(0, options.Window).Select(_ => new ForwardingSlot(quorums.Replicas))];
         (_low, _above, _steps) = (new ulong[quorums.Replicas], new ulong[quorums.Replicas], new int[quorums.Replicas]);
+        _least = new ulong[quorums.Replicas];
         _suspectUntil = new Instant[quorums.Replicas];
         _probe = new(quorums.Replicas);
         _wait = new(quorums.Replicas, options);

@@ -178,4 +178,15 @@ public sealed class ForwardingTests
             Assert.Equal((1UL, lowest - 1), replicas.Gaps[0]);
         }
     }
+
+    [Fact]
+    public void A_gap_ends_at_what_a_replica_has_fetched_while_another_is_probed()
+    {
+        ulong[][] kept = [[40], [30], [40], []];
+        var replicas = new HoledReplicas(kept) { KeepsDigests = true };
+        replicas.Pass(5);
+        (kept[0], replicas.Fetching) = ([5, 40], new(0));
+        replicas.Pass(60);
+        Assert.Equal((1UL, 4UL), replicas.Gaps[0]);
+    }
 }
