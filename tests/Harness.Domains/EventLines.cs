@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Events;
+using Massif.Reb.Source;
 using Massif.Reb.Wire;
 using Massif.Storage;
 
@@ -8,7 +9,7 @@ namespace Massif.Tests.Support;
 /// <summary>Reads events from the files of nodes.</summary>
 internal static class EventLines
 {
-    private const byte SpooledBatch = 1;
+    private const byte SpooledBatch = 1, MarkedBatch = 6;
 
     /// <summary>Returns the raw lines of a batch.</summary>
     public static List<string> Of(ReadOnlySpan<byte> payload)
@@ -28,10 +29,12 @@ internal static class EventLines
             .Distinct();
         foreach (var name in names)
         {
-            RecordLog.Open(disk, name).Scan((_, kind, body) =>
+            RecordLog.Open(disk, name).Scan((address, kind, body) =>
             {
-                if (kind != SpooledBatch) return;
-                Assert.True(InitialMessage.TryRead(body, out var message));
+                var start = 0;
+                if (kind == MarkedBatch) Assert.True(BatchMarks.TryRead(body, out _, out start));
+                else if (kind != SpooledBatch) return;
+                Assert.True(InitialMessage.TryRead(body[start..], out var message));
                 take(new PackedBatch(message.Payload.ToArray(), message.Header.UnpackedLength).Unpack().Bytes);
             });
         }

@@ -10,7 +10,8 @@ namespace Massif.Mis.Edge.Tests.Members;
 /// <summary>What an edge sends to its members.</summary>
 public sealed class ParseRequestTests
 {
-    private static readonly string[] KeptAtEdge = ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel"];
+    // IsBacklog is sent as part of Replay.
+    private static readonly string[] KeptAtEdge = ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel", "IsBacklog"];
 
     private static readonly ReceiveContext Context = new()
     {

@@ -182,7 +182,9 @@ internal sealed record Route(Func<List<SentEvent>, Task<Received>> SendAsync, bo
         var partition = new TopicPartition(Prediction.OfInput, 0);
         await Task.WhenAll(all.Select(sent => producer.ProduceAsync(partition, new() { Value = Document(sent) })));
         var sink = new MessageSink();
-        await using var input = new RunningInput(new KafkaOptions("kafka", [brokers.Address], [partition.Topic]) { Tls = false }, sink, "");
+        using var state = new TemporaryDirectory();
+        var options = new KafkaOptions("kafka", [brokers.Address], [partition.Topic]) { Tls = false };
+        await using var input = new RunningInput(options, sink, state.Path);
         await sink.WaitAsync(all.Count);
         return sink.Messages;
     }

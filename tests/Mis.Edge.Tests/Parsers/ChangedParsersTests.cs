@@ -7,6 +7,7 @@ using Massif.Hosting;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
+using Massif.Reb.Source;
 using Massif.Reb.Wire;
 using Massif.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -148,8 +149,11 @@ public sealed class ChangedParsersTests : IDisposable
         var name = disk.Files.First(file => file.StartsWith("spool_bulk", StringComparison.Ordinal)).Split('-')[0];
         RecordLog.Open(disk, name).Scan((address, kind, body) =>
         {
-            if (kind != 1) return; // A batch.
-            Assert.True(InitialMessage.TryRead(body.ToArray(), out var initial));
+            const byte Batch = 1, MarkedBatch = 6;
+            var start = 0;
+            if (kind == MarkedBatch) Assert.True(BatchMarks.TryRead(body, out _, out start));
+            else if (kind != Batch) return;
+            Assert.True(InitialMessage.TryRead(body[start..].ToArray(), out var initial));
             var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);
             Assert.True(BatchReader.TryOpen(unpacked, out var batch, out _));
             foreach (var view in batch)

@@ -124,7 +124,7 @@ public sealed class HostileTreeTests
         await tree.RunAsync($"cd etc/crowd; seq {files} | xargs touch; echo >known; touch planted ../other");
         Assert.Equal(
             ["file_changed etc/crowd/known", "file_created etc/other", "file_not_watched etc/crowd"], tree.Summary(await tree.ScanAsync()));
-        Assert.Contains("etc/crowd can go unnoticed: it has more than", tree.Input.Warning, StringComparison.Ordinal);
+        Assert.Contains("etc/crowd can go unnoticed: it has more entries than", tree.Input.Warning, StringComparison.Ordinal);
 
         await tree.RunAsync($"cd etc/crowd; seq {files} | xargs rm");
         Assert.Equal(["file_created etc/crowd/planted"], tree.Summary(await tree.ScanAsync()));
