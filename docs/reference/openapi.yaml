@@ -6463,6 +6463,9 @@ components:
         paused:
           type: boolean
           description: Whether an operator has paused it.
+        order_wait_ms:
+          type: integer
+          description: How long an event waits for earlier ones, in milliseconds. Absent if the output does not sort by time.
     OutputsResponse:
       type: object
       description: The definitions of all outputs.
