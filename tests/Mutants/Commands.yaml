@@ -277,8 +277,8 @@
 - name: An agent follows a description that the cores never ordered (K13)
   patches:
     - file: src/Mis.Edge.Agent/AgentDomain.cs
-      find: 'if (!new DescriptionVotes(_current).HasEnded(decision))'
-      replace: 'if (decision.Ends.Count == 0)'
+      find: '!new DescriptionVotes(_current).HasEnded(decision)'
+      replace: 'decision.Ends.Count == 0'
   test: SignedCommandTests.K13_a_description_needs_an_administrator_and_2f_plus_1_cores
   arguments: [2, true]
 

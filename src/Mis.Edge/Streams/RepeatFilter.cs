@@ -1,6 +1,5 @@
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;

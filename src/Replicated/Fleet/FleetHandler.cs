@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -20,7 +18,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
     {
         // Released cores do not know these members. They reject them with the error of an empty decision, which is part of the receipt.
         var isTooNew = !domain.Has(Feature.Tenants) && DecisionJson.TryRead<FleetEdit>(text, errors)?.Invite?.Tenant is not null;
-        isTooNew |= !domain.Has(Feature.RetiredKeys) && HasKeys(text);
+        isTooNew |= !domain.Has(Feature.RetiredKeys) && DecisionJson.TryRead<ReleasedEdit>(text, errors) is null;
         return FleetEdit.Parse(isTooNew ? "{}" : text, errors);
     }
 
@@ -61,9 +59,6 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
         fleet.Current = new(version + 1, configurations, roster);
     }
-
-    private static bool HasKeys(string text) =>
-        ApiJson.TryRead<KeysMember>(Encoding.UTF8.GetBytes(text)) is { Keys.ValueKind: not JsonValueKind.Undefined };
 
     private static DateTimeOffset TimeOf(DecisionContext context) => DateTimeOffset.FromUnixTimeSeconds(context.Time / 1_000_000_000);
 
@@ -121,6 +116,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
         return set.Target.Split('/') is ["edge", var id] ? CheckEdge(id) : null;
     }
 
-    /// <summary>Shows whether a decision has <see cref="FleetEdit.Keys"/>, even as null.</summary>
-    private sealed record KeysMember(JsonElement Keys = default);
+    /// <summary>A <see cref="FleetEdit"/> without <see cref="FleetEdit.Keys"/>, which it rejects even as null.</summary>
+    private sealed record ReleasedEdit(
+        ConfigurationEdit? Set = null, AgentInvitation? Invite = null, string? Revoke = null, IReadOnlyList<string>? Retire = null);
 }

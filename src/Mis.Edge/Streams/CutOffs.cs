@@ -1,7 +1,7 @@
 using Massif.Domain;
 using Massif.Storage.Marks;
 
-namespace Massif.Mis.Edge.Marks;
+namespace Massif.Mis.Edge;
 
 /// <summary>The last epoch in which each tenant was cut off from this edge. It is part of the tenant's origins.</summary>
 /// <remarks>
