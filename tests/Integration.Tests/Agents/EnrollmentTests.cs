@@ -38,7 +38,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
             await It.DeliveredAsync("marker one", 1, It.Cores);
             await Wait.UntilAsync(() => Directory.GetFiles(It.At("web-1/data/inputs"), "baseline", SearchOption.AllDirectories) is [_]);
             await File.WriteAllTextAsync($"{logs}/authorized_keys", "key");
-            await It.AwaitAsync("SSH keys changed", "alarm", "ls");
+            await It.AwaitAsync("ssh-key-file-changed", "alarm", "ls");
             await It.RunAsync("agent", "retire", "web-1", "--yes");
             await Wait.UntilAsync(() => agent.LastWords().Contains("rejected: 500 this agent was retired", StringComparison.Ordinal));
             await JoinAsync(token, "web-1", 1, "was retired");
