@@ -22,7 +22,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
         [
             ("/", Real), ("/search", "genuine"), ("/alarms", Real), ("/incidents", Real), ("/dashboards", "genuine"),
             ("/response", "genuine"),
-            ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
+            ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "login after brute force"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
             ("/processes", "no unlocking with admin rights"),
             ("/exposure", "genuine"), ("/evidence", "There are no records"), ("/agents", "group/genuine"),
