@@ -11,6 +11,9 @@ internal static class TopicIds
     {
         using var admin = new DependentAdminClientBuilder(client.Handle).Build();
         var describing = admin.DescribeTopicsAsync(TopicCollection.OfTopicNames(topics), new() { RequestTimeout = timeout });
-        return describing.GetAwaiter().GetResult().TopicDescriptions.ToDictionary(topic => topic.Name, topic => $"{topic.TopicId}");
+        // Brokers before Kafka 2.8 report zero, which would not tell a recreated topic from the old one.
+        return describing.GetAwaiter().GetResult().TopicDescriptions
+            .Where(topic => topic.TopicId is { } id && (id.MostSignificantBits | id.LeastSignificantBits) != 0)
+            .ToDictionary(topic => topic.Name, topic => $"{topic.TopicId}");
     }
 }
