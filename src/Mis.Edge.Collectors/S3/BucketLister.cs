@@ -38,6 +38,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
     private DateTimeOffset _newest;
     private Pass? _search;
     private int _unsaved;
+    private bool _hasReportedCrowd;
 
     public async Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel)
     {
@@ -47,7 +48,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
             await _failed.RetryAsync(one => ReadAsync(one, sink, cancel));
             var isComplete = await SearchAsync(sink, cancel);
             var recent = await SweepAsync(_recentSweep, _position.Horizon - options.Lateness, sink, cancel);
-            if (recent is not null && _position.IsCrowded) MoveHorizon(recent, sink);
+            if (recent is not null && _position.IsCrowded) MoveHorizonEarly(recent, sink);
             if (await SweepAsync(_fullSweep, DateTimeOffset.MinValue, sink, cancel) is { } full) MoveHorizon(full, sink);
             if (isComplete) _failed.ThrowIfAny();
             await SaveChangesAsync(sink, cancel);
@@ -113,6 +114,15 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         sweep.Pass = null;
         _unsaved++;
         return pass;
+    }
+
+    /// <summary>Makes room in the position without a full sweep, and says once what that can miss.</summary>
+    private void MoveHorizonEarly(Pass recent, ICollectorSink sink)
+    {
+        if (!_hasReportedCrowd)
+            sink.ReportGap("new objects below folders of earlier days may be missed, because the bucket is too busy to list; use a queue");
+        _hasReportedCrowd = true;
+        MoveHorizon(recent, sink);
     }
 
     private void MoveHorizon(Pass sweep, ICollectorSink sink)
