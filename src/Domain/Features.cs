@@ -272,6 +272,27 @@ public enum Feature
 
     /// <summary>A retirement can name the key of an agent that the cores do not know.</summary>
     RetiredKeys,
+
+    /// <summary>An incident has every key field of its alarms as an entity and in its title.</summary>
+    IncidentKeys,
+
+    /// <summary>The cores keep schedules of reports, and which of their periods were delivered.</summary>
+    ScheduledReports,
+
+    /// <summary>The cores sign a report for auditors.</summary>
+    AuditReports,
+
+    /// <summary>The cores raise an alarm for a node whose start no warden has attested.</summary>
+    AttestedStarts,
+
+    /// <summary>A request for a proof closes the ledger's open block.</summary>
+    EarlySeals,
+
+    /// <summary>Outputs to Microsoft Teams and PagerDuty.</summary>
+    PagingOutputs,
+
+    /// <summary>The scan inventory has the KEV catalog and EPSS scores.</summary>
+    ExploitScores,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>
