@@ -94,7 +94,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
         // The epoch that has cut them off may have begun without a sync of the spool.
-        _path.Repeats.CutOffs.Note(Tenants.Served.Where(tenant => tenant.IsCutOff).Select(tenant => tenant.Name), parts.Domain);
+        _path.Repeats.CutOffs.Note(Tenants.CutOff, parts.Domain);
         _path.Read(now);
         _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())

@@ -139,9 +139,16 @@
 - name: An edge that starts does not note the tenants that are cut off
   patches:
     - file: src/Mis.Edge/EdgeHost.cs
-      find: 'Where(tenant => tenant.IsCutOff)'
-      replace: 'Where(tenant => tenant.IsDraining)'
+      find: 'Note(Tenants.CutOff,'
+      replace: 'Note([],'
   test: EdgeMarksTests.A_cut_off_that_a_crash_has_kept_from_the_spool_counts_at_the_next_start
+
+- name: An edge that starts forgets the cut-off of a tenant that has only agents
+  patches:
+    - file: src/Mis.Edge/Tenants/EdgeTenants.cs
+      find: 'ofInputs.Union(ofAgents)'
+      replace: 'ofInputs.Intersect(ofAgents)'
+  test: EdgeMarksTests.A_lost_cut_off_also_counts_for_a_tenant_that_no_input_names
 
 - name: A recreated Kafka topic has the origins of the old one
   patches:

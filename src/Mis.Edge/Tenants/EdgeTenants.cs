@@ -66,9 +66,25 @@ internal sealed class EdgeTenants
         }
     }
 
+    /// <summary>Gets the tenants whose batches the cores reject, of those for which an input or an agent may have sent.</summary>
+    public IEnumerable<string> CutOff
+    {
+        get
+        {
+            var ofInputs = _served.Where(tenant => tenant.IsCutOff).Select(tenant => tenant.Name);
+            var ofAgents = TenantsOfAgents.Where(name => name != Owner.Name && !Self.MayDeliver(name));
+            return ofInputs.Union(ofAgents);
+        }
+    }
+
     private DomainNode Self => _parts.Domain[_parts.Self];
 
     private IEnumerable<string> Named => _options.Inputs.Select(input => input.Tenant).OfType<string>();
+
+    private IEnumerable<string> TenantsOfAgents =>
+        _options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true })
+            ? _parts.Domain.PresentTenants().Select(tenant => tenant.Name)
+            : [];
 
     private int Parts => Math.Clamp(_expected, 1, MaxParts);
 
@@ -153,8 +169,7 @@ internal sealed class EdgeTenants
 
     private int CountExpected()
     {
-        var hasAgents = _options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true });
-        var possible = _parts.Domain.PresentTenants().Select(tenant => tenant.Name).Where(name => hasAgents && Self.MayServe(name));
+        var possible = TenantsOfAgents.Where(name => Self.MayServe(name));
         return Named.Union(possible).Count(name => name != Owner.Name);
     }
 

@@ -150,6 +150,25 @@ public sealed class EdgeMarksTests
     }
 
     [Fact]
+    public void A_lost_cut_off_also_counts_for_a_tenant_that_no_input_names()
+    {
+        using var edge = new SharedEdge();
+        Read(edge, 1, "a");
+        edge.Pass(500);
+        edge.ServeOnly("t2");
+        edge.LoseLastBulkRecord();
+
+        edge.HasTenantInputs = false;
+        edge.Restart();
+        edge.ServeOnly(DomainTenant.All);
+        edge.Pass(500);
+        edge.HasTenantInputs = true;
+        edge.Restart();
+
+        Assert.Equal(0, edge.Host.StoredNumber(1, Origin));
+    }
+
+    [Fact]
     public void The_next_batch_carries_a_cut_off_to_the_cores_and_the_other_machine()
     {
         using var edge = new SharedEdge();

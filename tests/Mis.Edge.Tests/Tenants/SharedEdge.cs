@@ -27,7 +27,7 @@ internal sealed class SharedEdge : IDisposable
 
     private readonly TestDomain _test = new();
     private readonly PairwiseKeys _keys;
-    private readonly string _inputs;
+    private readonly string _tenantInputs;
     private readonly string _settings;
     private HostDisk _disk = new();
     private uint _envelopes;
@@ -42,7 +42,7 @@ internal sealed class SharedEdge : IDisposable
         Domain = Feature.Tenants.IsAt(level) ? DomainEdit.WithTenants(plain, all, Serving(plain, DomainTenant.All)) : plain;
         var inputs = all.Select(one =>
             $"  - {{name: {one.Name}, protocol: udp, address: '127.0.0.1:514', tenant: {one.Name}}}\n");
-        _inputs = $"syslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{string.Concat(inputs)}";
+        _tenantInputs = string.Concat(inputs);
         _settings = settings;
         _keys = new(Domain, Self, _test.KeysOf("edge1").Agreement);
         Host = NewHost(settings);
@@ -62,6 +62,9 @@ internal sealed class SharedEdge : IDisposable
 
     /// <summary>Gets or sets whether the disk completes its syncs.</summary>
     public bool Syncs { get; set; } = true;
+
+    /// <summary>Gets or sets whether the next start has the tenants' inputs. Without them, only agents can send for a tenant.</summary>
+    public bool HasTenantInputs { get; set; } = true;
 
     private SourceParts Parts => new(Domain, Self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
 
@@ -171,7 +174,8 @@ internal sealed class SharedEdge : IDisposable
     private EdgeHost NewHost(string settings)
     {
         var errors = new ConfigErrors();
-        var text = $"{settings}\n{_inputs}agents: [{{name: a, address: '127.0.0.1:1'}}]";
+        var inputs = $"syslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{(HasTenantInputs ? _tenantInputs : "")}";
+        var text = $"{settings}\n{inputs}agents: [{{name: a, address: '127.0.0.1:1'}}]";
         var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", text, errors)!);
         Assert.Empty(errors.Items);
         return new(options, Parts, Now);
