@@ -11,9 +11,11 @@ internal static class TopicIds
     {
         using var admin = new DependentAdminClientBuilder(client.Handle).Build();
         var describing = admin.DescribeTopicsAsync(TopicCollection.OfTopicNames(topics), new() { RequestTimeout = timeout });
-        // Brokers before Kafka 2.8 report zero, which would not tell a recreated topic from the old one.
         return describing.GetAwaiter().GetResult().TopicDescriptions
-            .Where(topic => topic.TopicId is { } id && (id.MostSignificantBits | id.LeastSignificantBits) != 0)
+            .Where(topic => IsUsable(topic.TopicId))
             .ToDictionary(topic => topic.Name, topic => $"{topic.TopicId}");
     }
+
+    /// <summary>Brokers before Kafka 2.8 report zero, which would not tell a recreated topic from the old one.</summary>
+    public static bool IsUsable(Uuid? id) => id is not null && (id.MostSignificantBits | id.LeastSignificantBits) != 0;
 }

@@ -194,6 +194,7 @@ public sealed class S3ListingTests : S3Rig
         Bucket.Put("a", "a");
         await CollectAsync();
         Assert.InRange(Position.Length, 1, 200);
+        Assert.Contains("too busy to list", Assert.Single(Gaps), StringComparison.Ordinal);
     }
 
     [Fact]
