@@ -1,8 +1,8 @@
 #!/bin/sh
-# Downloads one threat feed, Sigma archive or GeoIP database (docs/operate/refresh.md):  refresh.sh NAME CURL_CONFIG [OPTION]...
-# A NAME that ends with .mmdb is a file in the current directory, one that ends with .sigma stands for the Sigma rules of MASSIF_DOMAIN,
-# and any other is one of its indicator lists. An OPTION is for massif rules add sigma or massif intel add.
-# MAX_SHRINK is the percentage by which any of them may shrink. The URL and credentials are only in CURL_CONFIG.
+# Downloads one file and puts it to use (docs/operate/refresh.md):  refresh.sh NAME CURL_CONFIG [OPTION]...
+# A NAME that ends with .mmdb is a GeoIP database in the current directory. The endings .sigma, .kev and .epss stand for the Sigma rules,
+# the KEV catalog and the EPSS scores of MASSIF_DOMAIN. Any other NAME is one of its indicator lists. An OPTION is for the import.
+# MAX_SHRINK is the percentage by which a list, the rules or a database may shrink. The URL and credentials are only in CURL_CONFIG.
 set -eu
 [ $# -ge 2 ] || { echo "usage: refresh.sh NAME CURL_CONFIG [OPTION]..." >&2; exit 2; }
 name=$1 config=$2 shrink=${MAX_SHRINK:-50}
@@ -41,6 +41,12 @@ case $(od -An -tx1 -N4 "$file" | tr -d ' '):$name in
   *) # If the last response only ends with its connection, curl cannot notice a cut.
     tac "$work/headers" | sed '/^HTTP\//q' | grep -qiE '^(content-length:|transfer-encoding:|HTTP/[23])' ||
       [ -z "$(tail -c 1 "$file" | tr -d ']}')" ] || fail "the download ends within a line" ;;
+esac
+
+case $name in
+  *.kev | *.epss)
+    massif scan import "--${name##*.}" "$file" --incremental "$@" || fail "massif scan import failed"
+    exit ;;
 esac
 
 if [ "${name%.mmdb}" = "$name" ]; then

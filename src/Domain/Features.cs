@@ -290,9 +290,6 @@ public enum Feature
 
     /// <summary>Outputs to Microsoft Teams and PagerDuty.</summary>
     PagingOutputs,
-
-    /// <summary>The scan inventory has the KEV catalog and EPSS scores.</summary>
-    ExploitScores,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -1,5 +1,4 @@
 using Massif.Analysis.Exposure;
-using Massif.Analysis.Inventory;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Domain;
@@ -19,13 +18,14 @@ internal static class ExposureLoader
     /// <exception cref="IOException">Too few cores agree on the scans.</exception>
     public static async Task<NetworkModel> LoadAsync(
         VotingClient cores, Assets assets, TimeSpan period, CancellationToken cancel, DateTimeOffset? until = null) =>
-        await LoadAsync(cores, (await ScanClient.ReadAsync(cores, cancel)).Scans, assets, period, cancel, until);
+        await LoadAsync(cores, await ScanClient.ReadAsync(cores, cancel), assets, period, cancel, until);
 
     /// <summary>Reads the traffic of a period, for a caller that caches the scans.</summary>
     public static async Task<NetworkModel> LoadAsync(
-        VotingClient cores, IReadOnlyList<HostScan> scans, Assets assets, TimeSpan period, CancellationToken cancel,
+        VotingClient cores, ScanInventory inventory, Assets assets, TimeSpan period, CancellationToken cancel,
         DateTimeOffset? until = null)
     {
+        var scans = inventory.Scans;
         var query = new TrafficQuery((until ?? DateTimeOffset.UtcNow) - period)
         {
             Until = until,
@@ -37,6 +37,7 @@ internal static class ExposureLoader
                 .. scans.Where(scan => scan.Address is not null).Select(scan => new AssetNetwork(scan.Address!.Value, 128)),
             ],
         };
-        return new(scans, assets, await TrafficClient.ReadWithGapsAsync(cores.SearchAsync, cores.KeptSinceAsync, query, cancel));
+        var traffic = await TrafficClient.ReadWithGapsAsync(cores.SearchAsync, cores.KeptSinceAsync, query, cancel);
+        return new(scans, assets, traffic) { Ratings = inventory.Table.RatingDates };
     }
 }

@@ -28,7 +28,8 @@ internal static class ScanImport
 
     /// <summary>Imports a report, rating lists, or both.</summary>
     public static async Task<ScanOutcomes> ImportAsync(
-        DomainSession session, ScanReport? report, IReadOnlyList<RatingList> lists, bool isDryRun, CancellationToken cancel)
+        DomainSession session, ScanReport? report, IReadOnlyList<RatingList> lists, bool isIncremental, bool isDryRun,
+        CancellationToken cancel)
     {
         using var cores = session.Connect();
         ScanOutcomes? first = null;
@@ -38,7 +39,7 @@ internal static class ScanImport
             foreach (var list in lists) CheckLength(list, table.ReadRatings(list.Name));
             var plan = new ScanPlan(table);
             ScanOutcome[] hosts = [.. report?.Scans.Select(scan => plan.Add(scan, report.Covers, report.Rechecks)) ?? []];
-            ScanOutcome[] ratings = [.. lists.Select(list => plan.Add(list))];
+            ScanOutcome[] ratings = [.. lists.Select(list => isIncremental ? plan.AddChanges(list) : plan.Add(list))];
             first ??= new(hosts, ratings, plan.Removed, plan.Kept);
             var edits = plan.ToEdits();
             if (isDryRun || await SubmitAsync(session, edits, cancel)) return first;

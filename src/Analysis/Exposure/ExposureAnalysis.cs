@@ -82,14 +82,19 @@ public sealed class ExposureAnalysis
         foreach (var fix in fixes)
         {
             var edges = Array.FindAll(_known.Edges, edge => edge.Fix == fix);
+            var flaws = edges.OrderByDescending(edge => edge.Weight).Select(edge => edge.Finding!.Vulnerability).ToList();
             worst.Run([.. fixes.Take(plan.Count + 1)]);
             plan.Add(new(
                 ChangeSet.FixOf(edges[0].Finding!),
                 [.. edges.Select(edge => HostOf(edge.To)!.Name).Distinct().Order(StringComparer.Ordinal)],
-                [.. edges.OrderByDescending(edge => edge.Weight).Select(edge => edge.Finding!.Vulnerability.Id).Distinct()],
+                [.. flaws.Select(flaw => flaw.Id).Distinct()],
                 plan is [.., var last] ? last.RiskAfter : sampler.Run().Risk(_targets),
                 sampler.Run([.. fixes.Take(plan.Count + 1)]).Risk(_targets),
-                _targets.Sum(host => host.Worth * (host.IsAssessed && _gap is null ? worst.Score(User(host)) : 1))));
+                _targets.Sum(host => host.Worth * (host.IsAssessed && _gap is null ? worst.Score(User(host)) : 1)))
+            {
+                KnownExploited = [.. flaws.Where(flaw => flaw.IsKnownExploited).Select(flaw => flaw.Id).Distinct()],
+                Epss = flaws.Max(flaw => flaw.Epss),
+            });
         }
 
         return plan;

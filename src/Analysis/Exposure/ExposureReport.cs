@@ -56,4 +56,11 @@ public sealed record TargetChange(TargetExposure Before, TargetExposure After)
 /// <summary>One fix of a plan. Both risks assume that the preceding fixes are applied.</summary>
 public sealed record PlannedFix(
     string Fix, IReadOnlyList<string> Hosts, IReadOnlyList<string> Vulnerabilities, double RiskBefore, double RiskAfter,
-    double WorstAfter);
+    double WorstAfter)
+{
+    /// <summary>Gets those of its vulnerabilities that the KEV catalog lists.</summary>
+    public IReadOnlyList<string> KnownExploited { get; init; } = [];
+
+    /// <summary>Gets the highest EPSS probability of its vulnerabilities; null if none has one.</summary>
+    public double? Epss { get; init; }
+}

@@ -39,6 +39,15 @@ public static class ExposureText
         };
     }
 
+    /// <summary>Says what KEV and EPSS know about the vulnerabilities that a fix removes.</summary>
+    public static string Reasons(PlannedFix fix)
+    {
+        var reasons = new List<string>();
+        if (fix.KnownExploited.Count > 0) reasons.Add($"Known to be exploited: {Some(fix.KnownExploited)}.");
+        if (fix.Epss is { } epss) reasons.Add($"Probability of exploitation within 30 days: {epss:0.###%}.");
+        return reasons.Count > 0 ? string.Join(' ', reasons) : "Not rated by KEV or EPSS.";
+    }
+
     /// <summary>Summarizes the effect of hypothetical changes.</summary>
     public static string Effect(ExposureReport before, ExposureReport after) =>
         $"With these changes, the risk goes from {Risk(before.Risk, before.WorstRisk)} to {Risk(after.Risk, after.WorstRisk)}"

@@ -38,6 +38,9 @@ public sealed class NetworkModel
     /// <summary>Gets the scans.</summary>
     public IReadOnlyList<HostScan> Scans { get; }
 
+    /// <summary>Gets the dates of the lists that rate the findings.</summary>
+    public RatingDates Ratings { get; init; } = new();
+
     /// <summary>Gets the assets, zones and trusts.</summary>
     public Assets Assets { get; }
 
@@ -74,7 +77,7 @@ public sealed class NetworkModel
         if (Name(host => !host.IsAssessed) is { } unknown) yield return $"No vulnerability scan covers: {unknown}.";
         if (Name(host => now - host.AssessedAt > TimeSpan.FromDays(StaleDays)) is { } stale)
             yield return $"Results use scans older than {StaleDays} days for: {stale}.";
-        foreach (var warning in Traffic.Warnings) yield return warning;
+        foreach (var warning in Ratings.Warnings(now).Concat(Traffic.Warnings)) yield return warning;
 
         string? Name(Func<NetworkHost, bool> test) =>
             _hosts.Where(test).OrderByDescending(host => host.Worth).Select(host => host.Name).ToList() is [_, ..] names

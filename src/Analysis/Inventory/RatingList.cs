@@ -35,14 +35,18 @@ public sealed record RatingList(string Name, DateTimeOffset Date, IReadOnlyDicti
         }
     }
 
+    /// <summary>Writes scores in as few parts as possible.</summary>
+    internal static IEnumerable<ScanRecord> WriteRuns(IReadOnlyDictionary<long, int> values) =>
+        values.Keys.Order().Chunk(PerPart).Select(run => WriteRun(run, values));
+
     /// <summary>Splits the list by year, so that a new CVE leaves the parts of other years unchanged.</summary>
-    internal IEnumerable<ScanRecord> WriteScores()
+    internal IEnumerable<ScanRecord> WriteScores() =>
+        Values.Keys.Order().GroupBy(cve => cve / PerYear).SelectMany(year => year.Chunk(PerPart)).Select(run => WriteRun(run, Values));
+
+    private static ScanRecord WriteRun(long[] run, IReadOnlyDictionary<long, int> values)
     {
-        foreach (var run in Values.Keys.Order().GroupBy(cve => cve / PerYear).SelectMany(year => year.Chunk(PerPart)))
-        {
-            var fields = new FieldWriter().Number(run.Length);
-            for (var i = 0; i < run.Length; i++) fields.Number(run[i] - (i == 0 ? 0 : run[i - 1])).Number(Values[run[i]]);
-            yield return fields.ToRecord(ScanKind.Scores);
-        }
+        var fields = new FieldWriter().Number(run.Length);
+        for (var i = 0; i < run.Length; i++) fields.Number(run[i] - (i == 0 ? 0 : run[i - 1])).Number(values[run[i]]);
+        return fields.ToRecord(ScanKind.Scores);
     }
 }

@@ -22,6 +22,9 @@ public enum ScanOutcome
 /// <summary>Works out the decisions that change an inventory. Only what the cores lack is sent.</summary>
 public sealed class ScanPlan(ScanTable table)
 {
+    // Each refresh repeats the references to all parts, at 8 bytes each.
+    private const int ChangedPartsMax = 256;
+
     private readonly Dictionary<(Vulnerability, string), ulong> _definitions = [];
     private readonly Dictionary<ulong, ScanRecord> _unsent = [];
     private readonly List<ScanRecord> _records = [];
@@ -57,8 +60,22 @@ public sealed class ScanPlan(ScanTable table)
     }
 
     /// <summary>Adds or replaces a rating list.</summary>
-    public ScanOutcome Add(RatingList list) => Add(new FieldWriter().Text(list.Name).Number(list.Date.ToUnixTimeSeconds())
-        .List(list.WriteScores().ToList(), (fields, part) => fields.Reference(Offer(part))).ToRecord(ScanKind.Ratings));
+    public ScanOutcome Add(RatingList list) => Add(list, [.. list.WriteScores().Select(Offer)]);
+
+    /// <summary>Like <see cref="Add(RatingList)"/>, but sends only the <see cref="ScoreChanges"/> of an EPSS table.</summary>
+    /// <remarks>They precede the stored parts, and readers take the first value of a CVE. Once they pile up, all are replaced.</remarks>
+    public ScanOutcome AddChanges(RatingList list)
+    {
+        if (list.Name != RatingList.Epss || table.ReadRatings(list.Name) is not { } stored) return Add(list);
+        var found = table.ReadScans().SelectMany(scan => scan.Findings, (_, finding) => finding.Vulnerability)
+            .Concat(_definitions.Keys.Select(definition => definition.Item1));
+        var changes = RatingList.WriteRuns(ScoreChanges.Between(stored, list, found.Distinct())).ToList();
+        var earlier = table.Find(list.Name)!.Parts;
+        var bytes = table.Records.Concat(changes).Where(record => record.Kind == ScanKind.Scores).Sum(part => part.Bytes.Length);
+        var whole = list.WriteScores().ToList();
+        var hasPiledUp = changes.Count + earlier.Length > whole.Count + ChangedPartsMax || bytes > 2 * whole.Sum(part => part.Bytes.Length);
+        return changes.Count > 0 && hasPiledUp ? Add(list) : Add(list, [.. changes.Select(Offer).Union(earlier)]);
+    }
 
     /// <summary>Removes a scan.</summary>
     public void Remove(HostScan scan) => Remove(HostCodec.KeyOf(scan));
@@ -87,6 +104,9 @@ public sealed class ScanPlan(ScanTable table)
     }
 
     private static (string, string, int) KeyOf(Finding finding) => (finding.Vulnerability.Id, finding.Protocol, finding.Port);
+
+    private ScanOutcome Add(RatingList list, ulong[] parts) => Add(new FieldWriter().Text(list.Name).Number(list.Date.ToUnixTimeSeconds())
+        .List(parts, (fields, part) => fields.Reference(part)).ToRecord(ScanKind.Ratings));
 
     private ScanOutcome Add(ScanRecord entry)
     {

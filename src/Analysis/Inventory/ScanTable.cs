@@ -28,6 +28,9 @@ public sealed class ScanTable
     /// <summary>Gets the size of all records.</summary>
     public int Bytes { get; }
 
+    /// <summary>Gets the dates of the KEV and EPSS lists.</summary>
+    public RatingDates RatingDates => new(Find(RatingList.Kev)?.Time, Find(RatingList.Epss)?.Time);
+
     /// <summary>Returns the limit that the table exceeds; null if it fits.</summary>
     public string? CheckSize() => Bytes > BytesMax || Records.Count > RecordsMax
         ? $"the inventory would exceed {BytesMax >> 20} MiB or {RecordsMax} records; remove old scans with: massif scan remove"

@@ -47,7 +47,8 @@ internal static class ExposureCommand
             var analysis = await run.AnalyzeAsync(cancel);
             var plan = analysis.Fixes(run.Parse.GetValue(count) ?? ExposureAnalysis.FixesDefault, cancel);
             if (plan.Count == 0 && analysis.Model.Scans.Count > 0) run.Session.Say(ExposureText.NoFixes);
-            ViewOf(run, json, count).Fixes(plan);
+            ViewOf(run, json, count).Fixes(plan, analysis.Model.Ratings);
+            if (plan.Count > 0 && !run.Parse.GetValue(json)) run.Session.Show(analysis.Model.Ratings.Describe());
             return ExitCodes.Ok;
         }).WithExamples("massif exposure fixes");
     }

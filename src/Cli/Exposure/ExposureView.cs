@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Analysis.Exposure;
+using Massif.Analysis.Inventory;
 
 namespace Massif.Cli;
 
@@ -21,7 +22,7 @@ internal sealed class ExposureView(ParseResult parse, bool isJson, int limit)
     public void Next(IReadOnlyList<AttackStep> steps) => Print(steps, Json, step => [$"{ExposureText.Move(step)}: {step.Evidence}"]);
 
     /// <summary>Prints a plan.</summary>
-    public void Fixes(IReadOnlyList<PlannedFix> plan) => Print(
+    public void Fixes(IReadOnlyList<PlannedFix> plan, RatingDates ratings) => Print(
         plan,
         fix => new
         {
@@ -31,11 +32,16 @@ internal sealed class ExposureView(ParseResult parse, bool isJson, int limit)
             risk_before = Round(fix.RiskBefore),
             risk_after = Round(fix.RiskAfter),
             worst_risk_after = Round(fix.WorstAfter),
+            known_exploited = fix.KnownExploited,
+            epss = fix.Epss,
+            kev_date = RatingDates.DayOf(ratings.Kev),
+            epss_date = RatingDates.DayOf(ratings.Epss),
         },
         fix =>
         [
             $"Risk {fix.RiskBefore:N2} -> {ExposureText.Risk(fix.RiskAfter, fix.WorstAfter)}: {fix.Fix}",
             $"  {ExposureText.Some(fix.Vulnerabilities)} on {ExposureText.Some(fix.Hosts)}",
+            $"  {ExposureText.Reasons(fix)}",
         ]);
 
     /// <summary>Prints the effect of changes. JSON includes the unaffected targets.</summary>

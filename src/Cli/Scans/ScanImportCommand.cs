@@ -44,6 +44,11 @@ internal sealed class ScanImportCommand
         Description = "Import only the open ports, and keep earlier findings. Use it for scans without vulnerability checks.",
     };
 
+    private readonly Option<bool> _incremental = new("--incremental")
+    {
+        Description = "Keep the ledger small: store a changed EPSS score only if it rates a finding or has moved by more than a tenth.",
+    };
+
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
         Description = "Only read and summarize the files. With --domain, also show what would change.",
@@ -54,7 +59,7 @@ internal sealed class ScanImportCommand
     {
         var command = new Command("import", "Import the report of a vulnerability or port scanner, or update KEV and EPSS.")
         {
-            _file, _from, _kev, _epss, _host, _target, _portsOnly, StrictImport.Option, _dryRun, _json, _domain,
+            _file, _from, _kev, _epss, _incremental, _host, _target, _portsOnly, StrictImport.Option, _dryRun, _json, _domain,
         };
         command.SetAction((parse, cancel) => ScanCommand.ReportErrorsAsync(() => RunAsync(parse, cancel), "Nothing was changed."));
         return command.WithExamples(
@@ -103,7 +108,7 @@ internal sealed class ScanImportCommand
         if (parse.GetValue(_epss) is { } epss) lists.Add(RatingFile.Read(epss, RatingList.Epss));
         if (report is null && lists.Count == 0) throw new FormatException("Name a report, --kev FILE, or --epss FILE");
         ScanOutcomes? outcomes = null;
-        var isStrict = parse.GetValue(StrictImport.Option);
+        var (isStrict, isIncremental) = (parse.GetValue(StrictImport.Option), parse.GetValue(_incremental));
         if ((!isStrict || IsExact()) && (!isDryRun || parse.GetResult(_domain) is { Implicit: false }))
         {
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
@@ -111,8 +116,9 @@ internal sealed class ScanImportCommand
             if (report?.Scans[0].From is { } zone
                 && ScanImport.CheckZone(zone, await AssetOperations.ReadAsync(cores, session.Home, cancel)) is { } unknown)
                 throw new FormatException(unknown);
-            outcomes = await ScanImport.ImportAsync(session, report, lists, isDryRun || isStrict, cancel);
-            if (isStrict && IsExact() && !isDryRun) outcomes = await ScanImport.ImportAsync(session, report, lists, false, cancel);
+            outcomes = await ScanImport.ImportAsync(session, report, lists, isIncremental, isDryRun || isStrict, cancel);
+            if (isStrict && IsExact() && !isDryRun)
+                outcomes = await ScanImport.ImportAsync(session, report, lists, isIncremental, isDryRun: false, cancel);
         }
 
         Print(parse, report, lists, outcomes, isDryRun || (isStrict && !IsExact()));

@@ -34,7 +34,7 @@ internal sealed class KnownExposure(VotingClient client, KnownIncidents incident
             var isCurrent = _last?.Inventory == inventory && _last.Model.Assets == assets
                 && now - _last.Time < (_last.Model.Traffic.Warnings.Count > 0 ? IncompleteMaxAge : MaxAge);
             if (isCurrent) return _last;
-            var model = await ExposureLoader.LoadAsync(client, inventory.Scans, assets, ExposureLoader.Period, cancel);
+            var model = await ExposureLoader.LoadAsync(client, inventory, assets, ExposureLoader.Period, cancel);
             return _last = new(model, inventory, now);
         }
         finally

@@ -75,6 +75,43 @@ public sealed class RefreshTests : IDisposable
     }
 
     [ToolFact("curl")]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task Only_a_good_download_changes_the_ranking_of_fixes()
+    {
+        await using var it = new LiveDomain();
+        await it.StartAllHereAsync();
+        _domain = it.Home;
+        await it.TryAsync("scan", "import", $"{Checkout.Root}/samples/shop/nmap-internet.xml", "--from", "internet");
+        var catalog = """{"dateReleased":"2025-06-01T12:00:00.1234Z","vulnerabilities":[{"cveID":"CVE-2021-42013"}]}"""u8.ToArray();
+        await ExpectAsync("cisa.kev", Ok, catalog, 0, "added");
+        await ExpectAsync("cisa.kev", Ok, catalog[..^2], 1, "Nothing was changed");
+        await ExpectAsync("cisa.kev", Ok, catalog, 0, "unchanged");
+        await ExpectAsync("first.epss", Ok, Scores(1, 100, "0.5"), 0, "added");
+        await ExpectAsync("first.epss", Ok, Scores(2, 100, "0.51"), 0, "replaced");
+        await ExpectAsync("first.epss", Ok, Scores(3, 100, "0.9")[..^9], 1, "damaged");
+        await ExpectAsync("first.epss", Ok, Scores(3, 50, "0.9"), 1, "looks truncated");
+        await ExpectAsync("first.epss", Ok, [.. "<html>\n"u8], 1, "not an EPSS table");
+        await ExpectAsync("first.epss", Ok, Scores(2, 100, "0.51"), 0, "unchanged");
+
+        var (_, plan, notes) = await it.TryAsync("exposure", "fixes");
+        Assert.Contains("exploited: CVE-2021-42013. Probability of exploitation within 30 days: 51%.", plan, StringComparison.Ordinal);
+        Assert.Contains("KEV catalog: 2025-06-01. EPSS scores: 2025-06-02.", plan, StringComparison.Ordinal);
+        Assert.Contains("The EPSS scores of 2025-06-02 are older", notes, StringComparison.Ordinal);
+
+        static byte[] Scores(int day, int count, string score)
+        {
+            using var bytes = new MemoryStream();
+            using (var text = new StreamWriter(new GZipStream(bytes, CompressionMode.Compress, leaveOpen: true)))
+            {
+                text.Write($"#model_version:invented,score_date:2025-06-0{day}T00:00:00Z\ncve,epss,percentile\n");
+                for (var number = 0; number < count; number++) text.Write($"CVE-2021-{42_013 + number},{score},0.5\n");
+            }
+
+            return bytes.ToArray();
+        }
+    }
+
+    [ToolFact("curl")]
     public async Task Only_a_good_download_replaces_a_database()
     {
         var (large, small) = (Database(60), Database(1));
