@@ -6643,7 +6643,7 @@ components:
           description: Their counts, in the order of the rules.
     QueryToken:
       type: object
-      description: A read-only credential for the query route of the consoles.
+      description: A read-only credential for the query and MCP routes of the consoles.
       required: [name, sha256, channels]
       properties:
         name:
@@ -6661,6 +6661,9 @@ components:
           type: string
           format: date-time
           description: When it expires. Absent if it does not.
+        alarms:
+          type: boolean
+          description: True if it may also read incidents, alarms, rules and proofs. Otherwise absent.
     ReasonReport:
       type: object
       description: A reason and its count.

@@ -38,6 +38,7 @@ internal static class TopLevelCommands
             ("response", ResponseCommand.Create),
             ("dashboard", DashboardCommand.Create),
             ("report", ReportCommand.Create),
+            ("mcp", McpCommand.Create),
         ]),
         ("Configure parsing, detection, and outputs",
         [

@@ -42,6 +42,9 @@ public sealed class VotingClient : IDisposable
     /// <summary>Returns a view of this client that reads and signs in a tenant. It needs no disposal.</summary>
     public VotingClient In(string tenant) => new(this, _user, _options with { Tenant = tenant });
 
+    /// <summary>Returns a view for a user whom the cores restrict to channels, so that it requests nothing that they deny.</summary>
+    public VotingClient AsRestricted() => new(this, _user, _options with { IsRestricted = true });
+
     /// <summary>Returns the response that f + 1 cores send identically; of several, the latest. Null if there is none.</summary>
     public Task<TResponse?> QueryAsync<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)

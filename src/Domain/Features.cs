@@ -276,6 +276,9 @@ public enum Feature
     /// <summary>An incident has every key field of its alarms as an entity and in its title.</summary>
     IncidentKeys,
 
+    /// <summary>A token can have the right to read incidents, alarms, rules and proofs.</summary>
+    AlarmTokens,
+
     /// <summary>The cores keep schedules of reports, and which of their periods were delivered.</summary>
     ScheduledReports,
 

@@ -126,6 +126,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         if (options.Team?.OpenId is not null) app.UseAuthentication(); // After the gate; by itself it would come first.
         var router = new TenantRouter(app.Services.GetRequiredService<TenantSites>(), options.Client.Tenant, tenants);
         app.Use(next => context => router.RouteAsync(context, next));
+        McpRoute.Map(app);
         ConsolePages.Map(app);
         app.MapGet("/healthz", () => "ok\n");
         app.MapGet("/readyz", () => Results.StatusCode(app.Services.GetService<TeamParts>() is { People.Now: null } ? 503 : 200));
@@ -166,9 +167,11 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider.GetRequiredService<AuditQueue>(), provider.GetRequiredService<VotingClient>(), options.Key,
             options.Team?.Directory, options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
-        services.AddSingleton(provider => new QueryRoute(
+        services.AddSingleton(provider => new TokenAccess(
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
             options.Key?.Domain ?? options.Domain));
+        services.AddSingleton(provider => new QueryRoute(provider.GetRequiredService<TokenAccess>(), options.Time));
+        McpRoute.Add(services, options);
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));

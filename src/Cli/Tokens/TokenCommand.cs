@@ -10,7 +10,7 @@ internal static class TokenCommand
 {
     public static Command Create() => new Command(
         "token",
-        "Manage the read-only tokens with which scripts and Grafana call /api/v1/query on a console (docs/detect/query-api.md). " +
+        "Manage the read-only tokens with which scripts, Grafana and assistants query a console (docs/detect/query-api.md). " +
         "Changes require the role admin.")
     {
         Add(), List(), Revoke(),
@@ -29,9 +29,13 @@ internal static class TokenCommand
             Description = "A lifetime such as 90d, or a date or timestamp. Default: it does not expire.",
             HelpName = "TIME",
         };
+        var alarms = new Option<bool>("--alarms")
+        {
+            Description = "Also let an assistant read incidents with their notes, alarms, rules and proofs at /mcp. Default: only events.",
+        };
         var command = new Command("create", "Create a token and print its secret, once. The cores store only a hash.")
         {
-            name, channels, expires, json,
+            name, channels, alarms, expires, json,
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -39,6 +43,7 @@ internal static class TokenCommand
             var token = new QueryToken(parse.GetValue(name)!, TokenApi.HashOf(secret), [.. (parse.GetValue(channels) ?? []).Distinct()])
             {
                 Expires = parse.GetValue(expires) is { } text ? TokenOperations.ParseExpiry(text, DateTimeOffset.UtcNow) : null,
+                Alarms = parse.GetValue(alarms) ? true : null,
             };
             try
             {
@@ -54,7 +59,14 @@ internal static class TokenCommand
 
             void Print(string state)
             {
-                var created = new { name = token.Name, token = secret, channels = token.Channels, expires = token.Expires?.UtcDateTime };
+                var created = new
+                {
+                    name = token.Name,
+                    token = secret,
+                    channels = token.Channels,
+                    expires = token.Expires?.UtcDateTime,
+                    alarms = token.Alarms == true,
+                };
                 if (parse.GetValue(json)) Output.PrintJson(parse, created);
                 else session.Show(secret);
                 session.Say($"Token {token.Name} {state}. Store its secret: it cannot be shown again.");
@@ -70,14 +82,15 @@ internal static class TokenCommand
         command.Bind(async (parse, session, cancel) =>
         {
             var tokens = await TokenOperations.ReadAsync(session, cancel);
-            var table = new TextTable("NAME", "CHANNELS", "EXPIRES");
+            var table = new TextTable("NAME", "CHANNELS", "EXPIRES", "READS");
             foreach (var token in tokens)
             {
                 var (name, channels, expires) = (token.Name, token.Channels, token.Expires?.UtcDateTime);
                 var expired = token.IsExpiredAt(DateTimeOffset.UtcNow);
                 var end = expires?.ToString("u", CultureInfo.InvariantCulture) ?? "never";
-                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired });
-                else table.Row(name, channels.Count == 0 ? "all" : string.Join(' ', channels), expired ? $"{end} (expired)" : end);
+                var (alarms, scope) = (token.Alarms == true, channels.Count == 0 ? "all" : string.Join(' ', channels));
+                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired, alarms });
+                else table.Row(name, scope, expired ? $"{end} (expired)" : end, alarms ? "events, alarms" : "events");
             }
 
             if (parse.GetValue(json)) return;

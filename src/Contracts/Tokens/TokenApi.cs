@@ -36,18 +36,21 @@ public static class TokenApi
 
     private static string? Render(Change c) => c.Code switch
     {
-        "token.created" => $"token {c["name"]} created (channels: {c["channels"] ?? "all"}; expires: {c["expires"] ?? "never"})",
+        "token.created" => $"token {c["name"]} created (channels: {c["channels"] ?? "all"}; expires: {c["expires"] ?? "never"})"
+            + (c["alarms"] is null ? "" : " with access to incidents, alarms, rules and proofs"),
         "token.revoked" => $"token {c["name"]} revoked",
         _ => null,
     };
 }
 
-/// <summary>A read-only credential for the query route of the consoles.</summary>
+/// <summary>A read-only credential for the query and MCP routes of the consoles.</summary>
 /// <param name="Name">Its unique name.</param>
 /// <param name="Sha256">The hash of its secret.</param>
 /// <param name="Channels">The channels that it may read; empty for all.</param>
 /// <param name="Expires">When it expires. Absent if it does not.</param>
-public sealed record QueryToken(string Name, string Sha256, IReadOnlyList<string> Channels, DateTimeOffset? Expires = null)
+/// <param name="Alarms">True if it may also read incidents, alarms, rules and proofs. Otherwise absent.</param>
+public sealed record QueryToken(
+    string Name, string Sha256, IReadOnlyList<string> Channels, DateTimeOffset? Expires = null, bool? Alarms = null)
 {
     /// <summary>Returns its name in audit records and in requests to the cores.</summary>
     public string AsUser() => TokenApi.UserPrefix + Name;

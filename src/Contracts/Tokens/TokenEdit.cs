@@ -12,30 +12,34 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss'Z'";
 
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
-    public static TokenEdit? Parse(string text, ConfigErrors errors)
+    /// <param name="text">The text.</param>
+    /// <param name="errors">Takes the errors.</param>
+    /// <param name="knowsAlarms">Whether the domain has <see cref="Feature.AlarmTokens"/>.</param>
+    public static TokenEdit? Parse(string text, ConfigErrors errors, bool knowsAlarms = true)
     {
         ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(DecisionKind.Tokens, text, errors) is not { } map) return null;
         var revokes = map.Has("revoke");
         var name = map.Text(revokes ? "revoke" : "create", pattern: Person.Form(), allowed: Person.NameForm);
-        var edit = new TokenEdit(name, revokes ? null : Read(name, map));
+        var edit = new TokenEdit(name, revokes ? null : Read(name, map, knowsAlarms));
         map.End();
         return errors.Count == before ? edit : null;
     }
 
     /// <summary>Returns the change for the history.</summary>
     public Change Describe() => Created is { } token
-        ? Change.Of("token.created", ("name", Name), ("channels", token.Channels), ("expires", token.Expires))
+        ? Change.Of("token.created", ("name", Name), ("channels", token.Channels), ("expires", token.Expires), ("alarms", token.Alarms))
         : Change.Of("token.revoked", ("name", Name));
 
     /// <summary>Returns the text of the decision.</summary>
     public override string ToString() => Created is { } token
         ? $"create: {ApiJson.Write(Name)}\nsha256: \"{token.Sha256}\"\nchannels: {ApiJson.Write(token.Channels)}\n"
             + (token.Expires is { } end ? $"expires: \"{end.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}\"\n" : "")
+            + (token.Alarms == true ? "alarms: true\n" : "")
         : $"revoke: {ApiJson.Write(Name)}\n";
 
-    private static QueryToken Read(string name, YamlMap map)
+    private static QueryToken Read(string name, YamlMap map, bool knowsAlarms)
     {
         var hash = map.Value("sha256", text => text.Length == 64 && text.All(char.IsAsciiHexDigitLower) ? text : null, "64 hex digits");
         var channels = new List<string>();
@@ -45,7 +49,8 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
             else map.Error(item, "is not the name of a channel", DomainNames.Format);
         }
 
-        return new(name, hash ?? "", channels, map.Value("expires", ReadTime, "a time such as 2026-12-01T08:00:00Z", required: false));
+        var expires = map.Value("expires", ReadTime, "a time such as 2026-12-01T08:00:00Z", required: false);
+        return new(name, hash ?? "", channels, expires, knowsAlarms && map.Flag("alarms", fallback: false) ? true : null);
     }
 
     private static DateTimeOffset? ReadTime(string text) =>

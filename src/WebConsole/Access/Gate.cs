@@ -10,8 +10,8 @@ namespace Massif.WebConsole.Access;
 /// </remarks>
 internal sealed class Gate(RequestDelegate next, IEntrance entrance)
 {
-    /// <summary>The route for programs. It checks their tokens itself, and ignores sessions.</summary>
-    public const string QueryPath = "/api/v1/query";
+    /// <summary>The routes for programs. They check tokens themselves, and ignore sessions.</summary>
+    public const string QueryPath = "/api/v1/query", McpPath = "/mcp";
 
     // Blazor and Fluent UI set the attribute style of single elements; style sheets come from here only.
     private const string Policy =
@@ -33,7 +33,7 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
         if (request.Path == "/healthz" || request.Path == "/readyz") return next(context);
         return ComesFromElsewhere(request)
             ? RefusalPage.SendAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
-            : request.Path == QueryPath ? next(context)
+            : request.Path == QueryPath || request.Path == McpPath ? next(context)
             : entrance.EnterAsync(context, next);
     }
 

@@ -1,8 +1,9 @@
+using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Tokens;
 
-/// <summary>Why the query route returns no rows: an HTTP status, a stable code and a message.</summary>
+/// <summary>Why a request with a token gets no result: an HTTP status, a stable code and a message.</summary>
 internal sealed class QueryException(int status, string code, string message) : Exception(message)
 {
     public int Status => status;
@@ -14,4 +15,14 @@ internal sealed class QueryException(int status, string code, string message) : 
     public static QueryException Unavailable(string message) => new(StatusCodes.Status503ServiceUnavailable, "unavailable", message);
 
     public static QueryException TimedOut(string message) => new(StatusCodes.Status504GatewayTimeout, "timeout", message);
+
+    public Task SendAsync(HttpContext context)
+    {
+        context.Response.StatusCode = status;
+        if (status == StatusCodes.Status401Unauthorized) context.Response.Headers.WWWAuthenticate = "Bearer";
+        if (status == StatusCodes.Status429TooManyRequests) context.Response.Headers.RetryAfter = "5";
+        return context.Response.WriteAsJsonAsync(new ErrorBody(Message, code), ApiJson.Options);
+    }
+
+    private sealed record ErrorBody(string Error, string Code);
 }

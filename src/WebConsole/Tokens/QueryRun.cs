@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using Massif.Cep;
@@ -15,7 +14,7 @@ internal sealed record QueryResult(
     IReadOnlyList<string> Warnings);
 
 /// <summary>Runs one query for a token. Many callers read only the status and the rows, so rows are left out only on request.</summary>
-internal sealed class QueryRun(VotingClient cores, QueryToken token, QueryParameters parameters)
+internal sealed class QueryRun(VotingClient cores, QueryParameters parameters)
 {
     private const long BytesMax = 16 * 1024 * 1024;
 
@@ -68,8 +67,6 @@ internal sealed class QueryRun(VotingClient cores, QueryToken token, QueryParame
         return new([.. columns], _rows, isTruncated, isComplete, [.. _notes.Distinct()], [.. _warnings.Distinct()]);
     }
 
-    private static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
-
     private async Task<(SearchAnswer, SearchResponse)> ReadPageAsync(SearchRequest request, CancellationToken cancel)
     {
         var answer = await cores.SearchAsync(request, cancel);
@@ -82,7 +79,7 @@ internal sealed class QueryRun(VotingClient cores, QueryToken token, QueryParame
         }
 
         // This is the first page, or cores have failed or deleted events since then.
-        if (answer.Scope != request.Scope) await CheckCoverageAsync(answer, cancel);
+        if (answer.Scope != request.Scope) await CheckCoverageAsync(request, answer, cancel);
         var rows = answer.Json!.Value.GetProperty(request.Kind == SearchKind.Table ? "rows" : "events");
         _rows.AddRange(rows.EnumerateArray());
         _bytes += JsonMarshal.GetRawUtf8Value(rows).Length;
@@ -92,18 +89,9 @@ internal sealed class QueryRun(VotingClient cores, QueryToken token, QueryParame
         return (answer, page);
     }
 
-    private async Task CheckCoverageAsync(SearchAnswer answer, CancellationToken cancel)
+    private async Task CheckCoverageAsync(SearchRequest request, SearchAnswer answer, CancellationToken cancel)
     {
-        var lag = await cores.GetLagAsync(answer, parameters.Until, cancel);
-        if (lag is not null) Report((token.Channels.Count > 0 ? lag with { Events = null } : lag).Message, isError: true);
-
-        // Retention is intended, and a single faulty core can cause the other warnings.
-        foreach (var limit in await cores.KeptSinceAsync(answer, cancel))
-            if (limit.Concerns(parameters.Since)) Report(limit.Sentence(Format), limit.IsIncomplete || limit.IsLost || limit.IsEvicted);
-        if (await new ArchiveClient(cores).FindSingleCoreEventsAsync(answer, parameters.Since, cancel) is { } single)
-            Report(single.Sentence(Format), isError: false);
-
-        void Report(string gap, bool isError)
+        foreach (var (gap, isError) in await SearchGap.FindAsync(cores, request, answer, cancel))
         {
             if (isError && !parameters.AllowsPartial)
                 throw new QueryException(StatusCodes.Status503ServiceUnavailable, "incomplete", $"{gap} To accept that, set partial=true.");

@@ -190,7 +190,7 @@ public sealed class QueryRouteTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Waiting_queries_are_bounded_end_with_their_connection_and_notice_a_revocation()
     {
-        const int Places = QueryRoute.RunningPerToken + QueryRoute.WaitingPerToken;
+        const int Places = TokenAccess.RunningPerToken + TokenAccess.WaitingPerToken;
         var cores = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         foreach (var replica in _team.Replicas.Replicas) replica.Silence = cores.Task;
         using var leave = new CancellationTokenSource();
@@ -215,7 +215,7 @@ public sealed class QueryRouteTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_token_with_all_its_queries_waiting_leaves_room_for_another()
     {
-        const int Places = QueryRoute.RunningPerToken + QueryRoute.WaitingPerToken;
+        const int Places = TokenAccess.RunningPerToken + TokenAccess.WaitingPerToken;
         var first = _http.DefaultRequestHeaders.Authorization;
         UseNewToken("second");
         await ReadAsync(_http.GetAsync($"{Route}?{Count}"), 200);

@@ -1,0 +1,145 @@
+using System.Globalization;
+using System.Text.Json;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Events;
+
+namespace Massif.Mcp;
+
+/// <summary>The tools that read incidents.</summary>
+internal static class IncidentTools
+{
+    // A story has the first and last lines that its worst alarms list. The tool alarm has the rest.
+    private const int AlarmsShown = 20, AlarmsWithLines = 5, LinesAtEachEnd = 2, EntriesShown = 50;
+
+    private static readonly string[] LineFields = ["event.id", "@timestamp", "host.name", "message"];
+
+    public static ReadTool List { get; } = new(
+        "incidents", "List incidents",
+        "List the open incidents, highest risk first. An incident joins the alarms that probably belong to one attack.",
+        AlarmChoice.Parameters, ListAsync);
+
+    public static ReadTool Show { get; } = new(
+        "incident", "Show an incident",
+        "Tell the story of one incident: whom it concerns, what its rules mean and advise, its alarms in order, the log lines that show "
+        + "it, and the notes, blocks and other actions so far.",
+        [new("id", "The ID of the incident or of one of its alarms, or its first 6 or more digits.") { IsRequired = true }], ShowAsync);
+
+    private static async Task<ToolAnswer> ListAsync(Caller caller, ToolCall call, CancellationToken cancel)
+    {
+        var (answer, choice) = (new ToolAnswer(), new AlarmChoice(call));
+        var limit = call.ReadLimit(answer);
+        var known = await ReadAsync(caller, mergesFloods: choice.About is null, answer, cancel);
+        var matches = known.Incidents.FindAll(info =>
+            choice.About?.Holds(info.Incident) != false && choice.Fits(info.Incident.Severity, info.Incident.First, info.Incident.Last));
+        var rows = choice.Show(matches, info => info.NeedsWork, known.List, answer).Select(info => Describe(info, known.Work));
+        answer.AddRows("incidents", rows, limit, "Narrow the list with about, severity or since.");
+        return answer;
+    }
+
+    private static async Task<ToolAnswer> ShowAsync(Caller caller, ToolCall call, CancellationToken cancel)
+    {
+        var (answer, reader, prefix) = (new ToolAnswer(), new CaseReader(caller.Cores), AlarmChoice.ReadPrefix(call));
+        var (incidents, _, work, rules) = await ReadAsync(caller, mergesFloods: true, answer, cancel);
+        var incident = await reader.FindAsync([.. incidents.Select(one => one.Incident)], prefix, cancel);
+        var info = incidents.Find(one => one.Incident == incident) ?? IncidentInfo.Of(incident, work, TimeProvider.System.GetUtcNow());
+        var whole = await reader.ReadAsync(info, work, caller.Has(Feature.Evidence), cancel);
+        foreach (var warning in whole.Warnings) answer.AddGap(warning);
+
+        var meanings = from alarm in incident.Alarms.OrderByDescending(alarm => alarm.Severity).DistinctBy(alarm => alarm.Rule)
+                       let rule = rules.Of(alarm.Rule)
+                       select new { alarm.Rule, Meaning = rule.DescriptionWithAuthor, rule.Techniques };
+        var entries = from section in whole.Sections(time => time.ToString("u", CultureInfo.InvariantCulture))
+                      from item in section
+                      select new { Section = section.Key, item.Line, item.Text };
+        var lines = await Task.WhenAll(incident.Worst(AlarmsWithLines).Select(alarm => ReadLinesAsync(caller.Cores, alarm, cancel)));
+        foreach (var gap in lines.Select(one => one.Gap).OfType<string>()) answer.AddGap(gap);
+
+        answer.Say("The lines are a sample from the worst alarms. The tool alarm returns whole events.");
+        answer.Add("incident", Describe(info, work));
+        answer.AddRows(
+            "alarms", incident.Worst(AlarmsShown).Select(Describe), AlarmsShown, "These are the worst; the tool alarms lists all.",
+            hasMore: incident.Alarms.Count > AlarmsShown);
+        answer.AddRows("rules", meanings, AlarmsShown, "The tool rule shows each.");
+        answer.AddRows("lines", lines.SelectMany(one => one.Lines), ToolCall.RowsMax, "The tool alarm returns the others.");
+        answer.AddRows("case_entries", entries, EntriesShown, "The console shows all.");
+        return answer;
+    }
+
+    private static async Task<KnownIncidents> ReadAsync(Caller caller, bool mergesFloods, ToolAnswer answer, CancellationToken cancel)
+    {
+        var cores = caller.Cores;
+        var (list, work) = await AlarmChoice.ReadAllAsync(cores, answer, cancel);
+        var rules = await ActiveRules.ReadFactsAsync(caller, answer, cancel);
+        var assets = await ReadAssetsAsync(caller, answer, cancel);
+        var now = TimeProvider.System.GetUtcNow();
+        var live = IncidentInfo.Join(list.Alarms, rules, assets, mergesFloods).Select(one => IncidentInfo.Of(one, work, now));
+        var evicted = list is { Dropped: > 0, Alarms: [{ Incident: not null }, ..] }
+            ? await new CaseReader(cores).ReadEvictedAsync(assets, cancel)
+            : [];
+        if (evicted is null) answer.AddGap(cores.Options.WhyUnknown("the cases whose alarms are evicted"));
+        return new([.. live.UnionBy(evicted ?? [], one => one.Incident.Id).OrderByDescending(one => one.Incident.Risk)], list, work, rules);
+    }
+
+    private static async Task<Assets> ReadAssetsAsync(Caller caller, ToolAnswer answer, CancellationToken cancel)
+    {
+        try
+        {
+            return caller.Home is { } home && !caller.Cores.Options.IsRestricted
+                ? await AssetOperations.ReadAsync(caller.Cores, home, cancel)
+                : await AssetClient.ReadAsync(caller.Cores, cancel) ?? Assets.None;
+        }
+        catch (AssetsUnavailableException)
+        {
+            answer.Warn("The assets cannot be read, so the risk ignores what machines are worth.");
+            return Assets.None;
+        }
+    }
+
+    private static async Task<(IEnumerable<object> Lines, string? Gap)> ReadLinesAsync(
+        VotingClient cores, IncidentAlarm alarm, CancellationToken cancel)
+    {
+        var detail = await cores.GetAlarmAsync(alarm.Id, cancel);
+        var ends = detail.Events.Take(LinesAtEachEnd).Union(detail.Events.TakeLast(LinesAtEachEnd));
+        var isWhole = detail is { Alarm: not null, Missing.Count: 0 };
+        return (ends.Select(LineOf), isWhole ? null : $"Events of the alarm {alarm.Id} are deleted, unavailable or unconfirmed.");
+
+        object LineOf(string json)
+        {
+            var fields = JsonElement.Parse(json).EnumerateObject().Where(field => LineFields.Contains(field.Name));
+            return fields.Select(field => (field.Name, (object)field.Value)).Prepend(("alarm", alarm.Id)).ToDictionary();
+        }
+    }
+
+    private static object Describe(IncidentInfo info, AlarmWork work) => new
+    {
+        info.Incident.Id,
+        info.Incident.Title,
+        Severity = YamlMap.Word(info.Incident.Severity),
+        info.Incident.Risk,
+        State = AlarmChoice.WordFor(info.State, work),
+        info.Assignees,
+        First = Rfc3339.ToString(info.Incident.First),
+        Last = Rfc3339.ToString(info.Incident.Last),
+        AlarmCount = info.Incident.Alarms.Count,
+        Entities = info.Incident.Entities.Select(entity => new { entity.Field, entity.Value }),
+    };
+
+    private static object Describe(IncidentAlarm alarm) => new
+    {
+        alarm.Id,
+        alarm.Rule,
+        alarm.Title,
+        Severity = YamlMap.Word(alarm.Severity),
+        Key = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
+        alarm.Target,
+        alarm.Count,
+        First = Rfc3339.ToString(alarm.First),
+        Last = Rfc3339.ToString(alarm.Last),
+    };
+
+    private sealed record KnownIncidents(List<IncidentInfo> Incidents, AlarmList List, AlarmWork Work, RuleFacts Rules);
+}

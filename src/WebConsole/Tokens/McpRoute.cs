@@ -1,0 +1,81 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Mcp;
+using Massif.WebConsole.Access;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Massif.WebConsole.Tokens;
+
+/// <summary>Serves <see cref="Gate.McpPath"/>: the Model Context Protocol over Streamable HTTP, without sessions.</summary>
+internal static class McpRoute
+{
+    public static void Add(IServiceCollection services, ConsoleOptions options) => services.AddMcpServer().WithHttpTransport(http =>
+    {
+        http.Stateless = true;
+        http.ConfigureSessionOptions = (context, server, _) =>
+        {
+            var access = context.RequestServices.GetRequiredService<TokenAccess>();
+            ToolServer.Configure(server, new TokenHost(access, context.Features.GetRequiredFeature<TokenRequest>(), options));
+            return Task.CompletedTask;
+        };
+    });
+
+    /// <summary>Adds the route. It must come before the routing of the pages.</summary>
+    public static void Map(WebApplication app)
+    {
+        app.Use(next => context => context.Request.Path.StartsWithSegments(Gate.McpPath) ? AdmitAsync(context, next) : next(context));
+        app.MapMcp(Gate.McpPath);
+    }
+
+    private static async Task AdmitAsync(HttpContext context, RequestDelegate next)
+    {
+        try
+        {
+            if (!HttpMethods.IsPost(context.Request.Method))
+            {
+                context.Response.Headers.Allow = "POST";
+                throw new QueryException(StatusCodes.Status405MethodNotAllowed, "bad_request", "Use POST, as Streamable HTTP does.");
+            }
+
+            // A client can connect and list the tools while the cores are down. Each call of a tool needs their confirmation.
+            var access = context.RequestServices.GetRequiredService<TokenAccess>();
+            context.Features.Set(await access.AuthenticateAsync(context, AcceptedTokens.LastKnown, context.RequestAborted));
+            await next(context);
+        }
+        catch (QueryException failure)
+        {
+            await failure.SendAsync(context);
+        }
+        catch (BadHttpRequestException error) when (!context.Response.HasStarted)
+        {
+            var code = error.StatusCode == StatusCodes.Status413PayloadTooLarge ? "too_large" : "bad_request";
+            await new QueryException(error.StatusCode, code, error.Message).SendAsync(context);
+        }
+    }
+
+    private sealed class TokenHost(TokenAccess access, TokenRequest request, ConsoleOptions options) : IToolHost
+    {
+        public async Task<ToolAnswer> RunAsync(ToolCall call, Func<Caller, Task<ToolAnswer>> run, CancellationToken cancel)
+        {
+            var others = call.Arguments.Where(one => one.Key != "query").Select(one => (one.Key, (string?)one.Value));
+            access.Record(request, call["query"] ?? "", others.Prepend(("tool", call.Tool)));
+            try
+            {
+                return await access.RunAsync(request, cores => run(CallerOf(cores)), cancel);
+            }
+            catch (QueryException failure)
+            {
+                throw Failure.NotDone(failure.Message);
+            }
+        }
+
+        private Caller CallerOf(VotingClient cores) => new(cores, options.Key?.Domain ?? options.Domain, request.Token.Alarms == true)
+        {
+            Home = options.Home,
+            ReadOwnRules = () => options.OwnRules,
+        };
+    }
+}
