@@ -3,6 +3,8 @@ settings: {project: "", labels: massif}
 settle: 1m
 id: iid
 name: web_url
+login_hint: the token may have expired
+access: {path: "api/v4/projects/{{project}}", field: id}
 requests:
   # Anyone may be able to open an issue with a marker in it, but only members can set the label.
   find:

@@ -3,6 +3,11 @@ settings: {project: "", issue_type: Task}
 settle: 2m
 id: key
 name: key
+login_hint: the token may have expired
+access:
+  path: rest/api/2/mypermissions?projectKey={{project}}&permissions=BROWSE_PROJECTS
+  field: permissions.BROWSE_PROJECTS.havePermission
+  contains: "true"
 requests:
   find:
     method: POST

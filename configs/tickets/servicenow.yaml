@@ -3,6 +3,7 @@ settings: {table: incident, close_code: Solution provided}
 settle: 1m
 id: sys_id
 name: number
+login_hint: the account needs the roles snc_basic_auth_api_access and itil
 requests:
   # ServiceNow ignores a condition on an unknown column and returns all rows, so the marker is checked again.
   find:

@@ -3,6 +3,8 @@ settings: {close_status: Indeterminate}
 settle: 1m
 id: _id
 name: number
+login_hint: the key may have been revoked, or its user locked
+access: {path: api/v1/user/current, field: permissions, contains: manageCase}
 requests:
   find:
     method: POST

@@ -31,7 +31,9 @@ internal static class OutputTable
     private static string StateOf(OutputReport output)
     {
         if (output.Paused) return "paused";
-        return output.IsStuck || output.Trouble is not null ? "stuck" : output.Records == 0 ? "new" : "works";
+        if (output.IsStuck || output.Trouble is not null) return "stuck";
+        if (output.Refused > 0) return "incomplete";
+        return output.Records == 0 ? "new" : "works";
     }
 
     private static string OrderOf(OutputReport output) =>

@@ -24,6 +24,9 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
 
     public TimeSpan SearchLag { get; set; }
 
+    /// <summary>Whether the account can see its project. Otherwise searches are empty, and tickets seem not to exist.</summary>
+    public bool HasAccess { get; set; } = true;
+
     public Reply Answer(Request request)
     {
         var authorization = kind is "cloud" or "servicenow" ? $"Basic {Convert.ToBase64String("bot:secret"u8)}" : "Bearer secret";
@@ -39,6 +42,8 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
                 ("cloud", ["rest", "api", "3", ..]) or ("jira", ["rest", "api", "2", ..]) => Jira(request.Method, path[3..], body),
                 ("servicenow", ["api", "now", "table", "incident", .. var rest]) => ServiceNow(request.Method, rest, body),
                 ("thehive", ["api", "v1", .. var rest]) => TheHive(request.Method, rest, body),
+                ("gitlab", _) when !HasAccess => new(404),
+                ("gitlab", ["api", "v4", "projects", "soc%2Fcases"]) => Json(new { id = 7 }),
                 ("gitlab", ["api", "v4", "projects", "soc%2Fcases", "issues", .. var rest]) =>
                     GitLab(request.Method, rest, body, query["search"]),
                 _ => new(404),
@@ -73,6 +78,8 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
         static object Status(bool isDone) => new { statusCategory = new { key = isDone ? "done" : "new" } };
         switch (method, path)
         {
+            case ("GET", ["mypermissions"]):
+                return Json(new { permissions = new { BROWSE_PROJECTS = new { havePermission = HasAccess } } });
             case ("POST", ["search", .. var rest]):
                 if (kind == "cloud" != rest is ["jql"]) return new(410);
                 var label = Regex.Match((string)body["jql"]!, "labels = \"(.+?)\"").Groups[1].Value;
@@ -120,6 +127,7 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
         static Reply Failed(string detail) => Json(new { error = new { message = "Operation Failed", detail } }, 403);
         switch (method, path)
         {
+            case (_, []) when !HasAccess: return Json(new { error = new { message = "User Not Authorized" } }, 403);
             case ("GET", []): return Json(new { result = Indexed().Select(Row) }); // As for a query that it ignores.
             case ("POST", []):
                 var key = Text(body["sys_id"], 32);
@@ -142,6 +150,7 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
         Require((int?)body["severity"] is null or (>= 1 and <= 4), "invalid severity");
         switch (method, path)
         {
+            case ("GET", ["user", "current"]): return Json(new { permissions = new[] { HasAccess ? "manageCase/update" : "manageUser" } });
             case ("POST", ["query"]) when body["query"]![0]!["idOrName"] is { } id:
                 return Json(Get((string)id!).Comments.Select(message => new { message }));
             case ("POST", ["query"]):
@@ -174,9 +183,9 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
         };
     }
 
-    private IEnumerable<FakeTicket> Indexed() => Tickets.Where(one => one.Indexed <= time.GetUtcNow());
+    private IEnumerable<FakeTicket> Indexed() => Tickets.Where(one => HasAccess && one.Indexed <= time.GetUtcNow());
 
-    private FakeTicket Get(string id) => Tickets.Find(one => one.Id == id) ?? throw new KeyNotFoundException();
+    private FakeTicket Get(string id) => Tickets.Find(one => HasAccess && one.Id == id) ?? throw new KeyNotFoundException();
 
     private FakeTicket Add(string id, JsonNode fields, string title, string text)
     {

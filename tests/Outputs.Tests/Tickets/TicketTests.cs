@@ -37,7 +37,7 @@ public sealed class TicketTests
         await using var it = await TicketRig.StartAsync(kind);
         it.Server.SearchLag = TimeSpan.FromSeconds(55);
         string[] faults = ["none", "killed", "lost", "restored", "corrupt"];
-        foreach (var (fault, step) in faults.SelectMany(fault => Enumerable.Range(1, 9).Select(step => (fault, step))))
+        foreach (var (fault, step) in faults.SelectMany(fault => Enumerable.Range(1, 10).Select(step => (fault, step))))
         {
             it.Tickets.Clear();
             var (alarm, failing) = (it.Raise(), it.Requests + step);

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using Massif.Events;
@@ -17,6 +18,9 @@ internal readonly record struct HttpAnswer(HttpStatusCode Status, ReadOnlyMemory
 
     /// <summary>Gets how long the destination asks to wait before the next request.</summary>
     public TimeSpan RetryAfter { get; init; }
+
+    /// <summary>The headers of the response.</summary>
+    public HttpResponseHeaders? Headers { get; init; }
 
     /// <summary>Gets whether the destination took the request.</summary>
     public bool IsSuccess => (int)Status is >= 200 and < 300;

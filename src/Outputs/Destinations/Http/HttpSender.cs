@@ -79,7 +79,10 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         SendAsync(new HttpRequestMessage(method, Address(path)) { Content = content }, cancel);
 
     /// <summary>Returns the error for an answer that is no success: what it means, with the reason that the destination gives.</summary>
-    public DestinationException Refusal(HttpAnswer answer)
+    public DestinationException Refusal(HttpAnswer answer) => Refusal(answer, answer.Reason);
+
+    /// <summary>Returns the error for an answer that is no success, with a better reason than its body gives.</summary>
+    public DestinationException Refusal(HttpAnswer answer, string reason)
     {
         var secret = settings.PasswordFile ?? settings.TokenFile;
         var what = answer.Status switch
@@ -93,7 +96,6 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
             >= HttpStatusCode.InternalServerError => "returned a server error",
             _ => "rejected the request",
         };
-        var reason = answer.Reason;
         return new($"{Name} {what}: status {(int)answer.Status}{(reason.Length > 0 ? ", " : "")}{reason}")
         {
             Status = (int)answer.Status,
@@ -148,7 +150,7 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
             using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, end.Token);
             var wait = response.IsSuccessStatusCode ? default : PauseOf(response.Headers.RetryAfter);
             (_answeredAt, _pause) = (time.GetTimestamp(), wait);
-            return new(response.StatusCode, await ReadAsync(response.Content, end.Token)) { RetryAfter = wait };
+            return new(response.StatusCode, await ReadAsync(response.Content, end.Token)) { RetryAfter = wait, Headers = response.Headers };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Outputs.Destinations.Http;
@@ -12,6 +13,23 @@ internal sealed class TicketClient(TicketOptions options, HttpSender http, Ticke
 {
     public async Task<List<TicketKey>> FindAsync(Dictionary<string, string> values, CancellationToken cancel) =>
         [.. (await QueryAsync(options.Requests["find"], values, cancel, isList: true)).Select(KeyOf).Distinct()];
+
+    /// <summary>Throws unless the account can see its tickets. Otherwise, a 404 or an empty search says nothing about a ticket.</summary>
+    public async Task ConfirmAccessAsync(Dictionary<string, string> values, CancellationToken cancel)
+    {
+        try
+        {
+            var results = await QueryAsync(options.Access ?? options.Requests["find"], values, cancel);
+            if (options.Access is not null && results is []) throw NoAccess($"{http.Name} says that it lacks the permission");
+        }
+        catch (DestinationException failure) when (failure.Status is 400 or 403 or 404 && failure.RetryAfter <= TimeSpan.Zero)
+        {
+            throw NoAccess(failure.Message);
+        }
+
+        static DestinationException NoAccess(string cause) =>
+            new($"The account cannot see the tickets; check its login and rights. {cause}") { Status = 401, IsUnavailable = true };
+    }
 
     public async Task<TicketKey> CreateAsync(Dictionary<string, string> values, string text, CancellationToken cancel)
     {
@@ -77,9 +95,22 @@ internal sealed class TicketClient(TicketOptions options, HttpSender http, Ticke
         using var body = request.Body.Length == 0 ? null : new StringContent(request.BodyWith(values), Encoding.UTF8, "application/json");
         var path = TicketRequest.Fill(request.Path, values, Uri.EscapeDataString);
         var answer = await http.SendAsync(new(request.Method), path, body, cancel);
+        if (LoginFailureIn(answer) is { } reason)
+            throw http.Refusal(answer with { Status = HttpStatusCode.Unauthorized }, $"{options.LoginHint}. {reason}".TrimEnd());
         if (!answer.IsSuccess) throw http.Refusal(answer);
         if (answer.Body.IsEmpty) return null;
         return TicketRequest.At(TicketRequest.Parse(Encoding.UTF8.GetString(answer.Body.Span)) ?? throw Unexpected(), request.List);
+    }
+
+    /// <summary>Returns why the login failed, or null. Jira serves such a request as anonymous, and says so only in a header.</summary>
+    private static string? LoginFailureIn(HttpAnswer answer)
+    {
+        const string header = "X-Seraph-LoginReason";
+        var reasons = answer.Headers?.TryGetValues(header, out var lines) == true ? string.Join(',', lines!) : "";
+        var failure = reasons.Split(',', StringSplitOptions.TrimEntries)
+            .FirstOrDefault(reason => reason is "AUTHENTICATED_FAILED" or "AUTHENTICATION_DENIED");
+        if (failure is not null) return $"{header}: {failure}";
+        return answer.Status == HttpStatusCode.Unauthorized ? answer.Reason : null;
     }
 
     private TicketKey KeyOf(JsonNode? item) => TicketRequest.At(item, options.IdField)?.ToString() is { Length: > 0 and < 256 } id

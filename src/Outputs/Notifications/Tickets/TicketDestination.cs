@@ -91,6 +91,7 @@ internal sealed partial class TicketDestination : ITimedDestination
         _http.Open();
         var values = _options.ValuesOf($"{Guid.NewGuid():N}", AlarmSeverity.Low, "TEST, no action required");
         await _client.FindAsync(values, cancel);
+        await _client.ConfirmAccessAsync(values, cancel);
         var key = await _client.CreateAsync(values, "This ticket was opened with: massif output test", cancel);
         await _client.CommentAsync(key, values, TicketComment.Of("This is a test comment.", "test"), cancel);
         string[] steps = ["update", "close", "reopen", "close"];

@@ -16,6 +16,12 @@ internal sealed record TicketOptions(NotificationSettings Settings, HttpSettings
 
     public Dictionary<string, TicketRequest> Requests { get; } = [];
 
+    /// <summary>A query that has a result if the account can see its tickets; null if the API has none.</summary>
+    public TicketRequest? Access { get; init; }
+
+    /// <summary>The likely cause of a rejected login.</summary>
+    public string LoginHint { get; init; } = "";
+
     public override string FormatDefault => "ecs";
 
     /// <summary>The scope in which ticket IDs are valid.</summary>
@@ -40,6 +46,7 @@ internal sealed record TicketOptions(NotificationSettings Settings, HttpSettings
         var options = new TicketOptions(settings, http, template.Text("id"), template.Text("name"))
         {
             Settle = map.Duration("settle", TimeSpan.FromSeconds(1), longest, template.Duration("settle", TimeSpan.Zero, longest)),
+            LoginHint = template.Text("login_hint"),
         };
         foreach (var (key, fallback) in template.Map("settings")!.Entries)
             options.Values[key] = map.Text(key, fallback is YamlScalar { Text: not "" and var text } ? text : null);
@@ -52,8 +59,12 @@ internal sealed record TicketOptions(NotificationSettings Settings, HttpSettings
             options.Requests[name] = TicketRequest.Read(own?.Map(name, required: false), request, samples)!;
         }
 
+        // An operator who replaced the path of the search may use another API, which lacks the template's query.
+        var isOtherApi = own?.Map("find", required: false)?.Has("path") == true;
+        var builtIn = isOtherApi ? null : TicketRequest.Read(template.Map("access", required: false), null, samples);
+        var access = TicketRequest.Read(own?.Map("access", required: false), builtIn, samples);
         own?.End();
-        return options;
+        return options with { Access = access };
     }
 
     public override IOutputFormat Wrap(IOutputFormat format) => new NotificationOptions.AlarmFormat();

@@ -82,6 +82,10 @@ internal sealed class Ticket(string incident)
     /// <summary>From when an empty search result proves that there is no ticket, measured like <see cref="Due"/>.</summary>
     public TimeSpan SettledAt { get; set; }
 
+    /// <summary>Whether this run or an earlier one may have created it.</summary>
+    [JsonIgnore]
+    public bool MayExist => SettledAt > TimeSpan.Zero;
+
     /// <summary>When its first alarm arrived, measured like <see cref="Due"/>.</summary>
     [JsonIgnore]
     public TimeSpan Arrived { get; set; }

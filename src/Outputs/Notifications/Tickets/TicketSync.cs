@@ -25,8 +25,11 @@ internal sealed class TicketSync(TicketOptions options, TicketClient client, Tic
         if (ticket.Key is null)
         {
             if (!isSettled) return book.Now + (options.Settle < Poll ? options.Settle : Poll);
-            if (incident is null) // It was merged, or the output's filter excludes its alarms.
+            if (ticket.MayExist) await client.ConfirmAccessAsync(values, cancel);
+            if (incident is null) // It was deleted or merged, or the output's filter excludes its alarms.
             {
+                foreach (var comment in ticket.WasReplaced ? ticket.Comments : [])
+                    book.Reject(ticket.Incident, comment, $"incident {ticket.Incident[..12]}: the ticket was deleted or is hidden");
                 ticket.Comments.Clear();
                 return null;
             }
@@ -42,8 +45,11 @@ internal sealed class TicketSync(TicketOptions options, TicketClient client, Tic
         {
             if (!await UpdateAsync(ticket, ticket.Key!, values, cancel)) return book.Now + Poll;
         }
-        catch (DestinationException failure) when (failure.Status is 404 or 410 && !ticket.WasReplaced)
+        catch (DestinationException failure) when (failure is { Status: 400 or 403 or 404 or 410, RetryAfter.Ticks: <= 0 })
         {
+            await client.ConfirmAccessAsync(values, cancel);
+            if (failure.Status is not (404 or 410) || ticket.WasReplaced) throw;
+
             // Only once: a ticket that the account may create but not read looks deleted too.
             (ticket.Key, ticket.SettledAt) = (null, book.Now + options.Settle);
             if (ticket.IsClosed == true) ticket.Alarms.Clear();

@@ -17,7 +17,7 @@ namespace Massif.Outputs.Tests.Destinations.Http;
 internal sealed record Request(string Method, string Path, string Body, IReadOnlyDictionary<string, string> Headers);
 
 /// <summary>An answer; null in place of one closes the connection.</summary>
-internal sealed record Reply(int Status, string Body = "", string? RetryAfter = null);
+internal sealed record Reply(int Status, string Body = "", string? RetryAfter = null, string? LoginReason = null);
 
 /// <summary>An HTTP server of a test on loopback.</summary>
 internal sealed class HttpReceiver : IAsyncDisposable
@@ -92,6 +92,7 @@ internal sealed class HttpReceiver : IAsyncDisposable
         if (context.Response.HasStarted) return;
         context.Response.StatusCode = reply.Status;
         if (reply.RetryAfter is { } pause) context.Response.Headers.RetryAfter = pause;
+        if (reply.LoginReason is { } reason) context.Response.Headers["X-Seraph-LoginReason"] = reason;
 
         // With the status 204, even an empty write throws, and Kestrel then closes the connection under the next request.
         if (reply.Body.Length > 0) await context.Response.WriteAsync(reply.Body);
