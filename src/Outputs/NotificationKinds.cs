@@ -1,7 +1,9 @@
 using Massif.Outputs.Notifications.Mail;
 using Massif.Outputs.Notifications.Matrix;
+using Massif.Outputs.Notifications.PagerDuty;
 using Massif.Outputs.Notifications.Programs;
 using Massif.Outputs.Notifications.Slack;
+using Massif.Outputs.Notifications.Teams;
 using Massif.Outputs.Notifications.Tickets;
 using Massif.Outputs.Notifications.Webhooks;
 
@@ -24,6 +26,8 @@ public static class NotificationKinds
         new("matrix", DeliveryPromise.OnceById, MatrixOptions.Read),
         new("webhook", DeliveryPromise.AtLeastOnce, WebhookOptions.Read),
         new("program", DeliveryPromise.AtLeastOnce, ProgramOptions.Read),
+        new("teams", DeliveryPromise.AtLeastOnce, TeamsOptions.Read),
+        new("pagerduty", DeliveryPromise.OnceById, PagerDutyOptions.Read),
         .. Tickets.Select(name => new DestinationKind(name, DeliveryPromise.OnceById, TicketOptions.Read)),
     ];
 }

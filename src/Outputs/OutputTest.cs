@@ -2,6 +2,7 @@ using System.Buffers;
 using Massif.Contracts;
 using Massif.Outputs.Destinations.Files;
 using Massif.Outputs.Notifications;
+using Massif.Outputs.Notifications.PagerDuty;
 using Massif.Outputs.Notifications.Tickets;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -30,6 +31,7 @@ public static class OutputTest
         await using var destination = options.Create(new(output.Name, Path.GetTempPath(), time, NullLogger.Instance) { Limit = limit });
         if (destination is TicketDestination tickets) return $"{options.Target} as ticket {await tickets.TestAsync(cancel)}";
         if (destination is NotifyingDestination people) await people.TestAsync(cancel);
+        else if (destination is PagerDutyDestination pager) await pager.TestAsync(cancel);
         else await WriteAsync(destination, options, format, output, time.GetUtcNow(), cancel);
         return options.Target;
     }

@@ -57,7 +57,7 @@ internal static class OutputCommand
         var send = new Option<string?>("--send")
         {
             Description = "What to send: events, alarms, changes (operator decisions), gaps (events lost at edges), evidence (node " +
-                "faults), or incidents (one message or ticket each). Default: incidents for mail, slack, matrix, program, and " +
+                "faults), or incidents (one message or ticket each). Default: incidents for mail, chats, pagerduty, program, and " +
                 "ticket systems; alarms for IDMEF; otherwise events.",
             HelpName = "WHAT",
         };

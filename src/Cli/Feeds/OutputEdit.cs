@@ -51,6 +51,8 @@ internal static class OutputEdit
                 output.Map.Error("order", Feature.TimeOrderedOutputs.UpgradeMessage());
             if (!Feature.Incidents.IsAt(featureLevel) && NotificationKinds.Tickets.Contains(output.To.Text("kind")))
                 output.To.Error("kind", Feature.Incidents.UpgradeMessage("is a ticket system, which requires"));
+            if (!Feature.PagingOutputs.IsAt(featureLevel) && SharedGatewayRules.PagingKinds.Contains(output.To.Text("kind")))
+                output.To.Error("kind", Feature.PagingOutputs.UpgradeMessage($"is {output.To.Text("kind")}, which requires"));
         }
 
         return errors.None ? outputs : null;

@@ -10,9 +10,19 @@ public readonly record struct AlarmStateChange(string Alarm, bool IsClosed, Date
     public static IEnumerable<AlarmStateChange> In(PastDecision decision)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        return from change in decision.Details ?? decision.Changes.Select(Level1AlarmLines.Read).OfType<Change>()
+        return from change in ChangesIn(decision)
                where change.Code is "alarm.closed" or "alarm.acknowledged" or "alarm.reopened" or "alarm.snoozed"
                let isClosed = change.Code == "alarm.closed"
                select new AlarmStateChange(change["alarm"] ?? "", isClosed, isClosed ? change.TimeOf("until") : null);
     }
+
+    /// <summary>Returns the IDs of the alarms that a history entry acknowledges.</summary>
+    public static IEnumerable<string> AcknowledgedIn(PastDecision decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        return ChangesIn(decision).Where(change => change.Code == "alarm.acknowledged").Select(change => change["alarm"] ?? "");
+    }
+
+    private static IEnumerable<Change> ChangesIn(PastDecision decision) =>
+        decision.Details ?? decision.Changes.Select(Level1AlarmLines.Read).OfType<Change>();
 }

@@ -10,9 +10,15 @@ public static class SharedGatewayRules
 {
     private const string SecretsRoot = "/etc/massif/tenants";
 
+    /// <summary>The kinds that require <see cref="Feature.PagingOutputs"/>.</summary>
+    public static IReadOnlyList<string> PagingKinds { get; } = ["pagerduty", "teams"];
+
     /// <summary>Gets the kinds whose every connection obeys an <see cref="AddressLimit"/>, and which use no ambient credentials.</summary>
     public static IReadOnlyList<string> Kinds { get; } =
-        ["elasticsearch", "gitlab", "jira", "mail", "matrix", "otlp", "servicenow", "slack", "splunk", "syslog", "thehive", "webhook"];
+    [
+        "elasticsearch", "gitlab", "jira", "mail", "matrix", "otlp", "servicenow", "slack", "splunk", "syslog", "thehive", "webhook",
+        .. PagingKinds,
+    ];
 
     /// <summary>Returns whether the rules apply to a tenant's outputs on a gateway.</summary>
     public static bool Apply(DomainTenant tenant, DomainNode gateway)
@@ -23,12 +29,13 @@ public static class SharedGatewayRules
     }
 
     /// <summary>Returns why an output is not allowed there; null if it is.</summary>
-    public static string? ErrorIn(OutputDefinition output, DomainTenant tenant)
+    public static string? ErrorIn(OutputDefinition output, DomainTenant tenant, int featureLevel)
     {
         ArgumentNullException.ThrowIfNull(output);
         ArgumentNullException.ThrowIfNull(tenant);
         var kind = TextOf(output.To, "kind");
-        if (!Kinds.Contains(kind)) return $"{kind} needs a gateway that belongs to {tenant.Name}";
+        var isAllowed = Kinds.Contains(kind) && (Feature.PagingOutputs.IsAt(featureLevel) || !PagingKinds.Contains(kind));
+        if (!isAllowed) return $"{kind} needs a gateway that belongs to {tenant.Name}";
         var secrets = $"{SecretsRoot}/{tenant.Name}/";
         var fileKeys = output.To.Entries.Keys.Where(key => key.EndsWith("_file", StringComparison.Ordinal));
         foreach (var key in fileKeys.Order(StringComparer.Ordinal))

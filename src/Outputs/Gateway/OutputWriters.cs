@@ -65,7 +65,7 @@ internal sealed class OutputWriters(
     private string? WhyUnusable(OutputDefinition definition)
     {
         if (!definition.Tenant.IsDefault && SharedGatewayRules.Apply(definition.Tenant, domain.Find(definition.Gateway)!)
-            && SharedGatewayRules.ErrorIn(definition, definition.Tenant) is { } forbidden)
+            && SharedGatewayRules.ErrorIn(definition, definition.Tenant, FeatureLevels.Newest) is { } forbidden)
         {
             return forbidden;
         }

@@ -48,6 +48,12 @@ internal sealed record Notification(NotificationKind Kind, string Id, AlarmSever
     /// <summary>Gets the alarms that are in no incident.</summary>
     public MissingAlarms Missing { get; init; } = MissingAlarms.None;
 
+    /// <summary>The IDs of those incidents whose alarms are all closed or withdrawn.</summary>
+    public IReadOnlyList<string> Ended { get; init; } = [];
+
+    /// <summary>The rejected message that this one replaces; null if it replaces none.</summary>
+    public Notification? Original { get; init; }
+
     /// <summary>Gets the same as JSON, for programs.</summary>
     public required ReadOnlyMemory<byte> Json { get; init; }
 }

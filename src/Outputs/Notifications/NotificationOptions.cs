@@ -20,7 +20,7 @@ public abstract record NotificationOptions(NotificationSettings Settings) : Dest
     public sealed override IDestination Create(DestinationContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        return new NotifyingDestination(this, context);
+        return new NotifyingDestination(Settings, Target, () => CreateTransport(context), context);
     }
 
     /// <summary>Makes what brings the messages, without opening anything.</summary>

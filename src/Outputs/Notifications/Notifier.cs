@@ -153,7 +153,14 @@ internal sealed class Notifier
     }
 
     /// <summary>Returns the message that is due; null if none is. It is due until <see cref="OnSent"/>.</summary>
-    public Notification? Next(long now) => NextIncident(now) ?? NextWithdrawal(now);
+    public Notification? Next(long now)
+    {
+        if ((NextIncident(now) ?? NextWithdrawal(now)) is not { } message) return null;
+        var open = _alarms.Values.Where(known => known is { ClosedUntil: null, IsWithdrawn: false })
+            .SelectMany(known => new[] { known.Alarm.Id, known.Alarm.Incident }).ToHashSet();
+        var ended = message.Incidents.Where(one => !open.Contains(one.Id) && !one.Alarms.Any(alarm => open.Contains(alarm.Id)));
+        return message with { Ended = [.. ended.Select(one => one.Id)] };
+    }
 
     /// <summary>The message was sent.</summary>
     public void OnSent(Notification message, long now)

@@ -10,12 +10,13 @@ namespace Massif.Outputs.Notifications;
 /// An alarm counts as written when it is in that file. So alarms go on joining their incidents while no message can be sent, and the
 /// message that follows later has all of them.
 /// </remarks>
-internal sealed partial class NotifyingDestination(NotificationOptions options, DestinationContext context) : ITimedDestination
+internal sealed partial class NotifyingDestination(
+    NotificationSettings settings, string target, Func<ITransport> createTransport, DestinationContext context) : ITimedDestination
 {
     private static readonly TimeSpan PauseFirst = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PauseLongest = TimeSpan.FromMinutes(2);
 
-    private readonly MessageMaker _maker = new(context.Output, options.Settings.In(context.Tenant).Console);
+    private readonly MessageMaker _maker = new(context.Output, settings.In(context.Tenant).Console);
     private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.notified.json");
     private Notifier? _notifier;
     private ITransport? _transport;
@@ -34,7 +35,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     /// <inheritdoc />
     public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
     {
-        _notifier ??= new(_maker, options.Settings, Try(Read));
+        _notifier ??= new(_maker, settings, Try(Read));
         return Task.CompletedTask;
     }
 
@@ -104,7 +105,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
 
     private async Task SendAsync(Notification message, CancellationToken cancel)
     {
-        _transport ??= options.CreateTransport(context);
+        _transport ??= createTransport();
         string? reason;
         try
         {
@@ -116,10 +117,10 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
         }
 
         if (reason is null) return;
-        if (message.Kind == NotificationKind.Test) throw new DestinationException($"{options.Target} rejected the message: {reason}");
+        if (message.Kind == NotificationKind.Test) throw new DestinationException($"{target} rejected the message: {reason}");
         LogRefused(context.Logger, context.Output, EventText.Printable(reason));
-        if (await _transport.SendAsync(_maker.WithoutTexts(message), cancel) is { } again)
-            throw new DestinationException($"{options.Target} rejected the message: {again}");
+        if (await _transport.SendAsync(_maker.WithoutTexts(message) with { Original = message }, cancel) is { } again)
+            throw new DestinationException($"{target} rejected the message: {again}");
     }
 
     private async Task CloseAsync()

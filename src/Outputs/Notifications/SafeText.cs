@@ -37,7 +37,8 @@ internal static partial class SafeText
     /// <summary>Also defangs references and tags, because a title is not in a code block. ServiceNow allows 160 characters.</summary>
     public static string ForTicketTitle(string title) => Cut(TitleMarkup().Replace(ForTicket(title, 160), "[$0]"), 160);
 
-    private static string Cut(string text, int lengthMax)
+    /// <summary>Shortens a text without splitting a character.</summary>
+    public static string Cut(string text, int lengthMax)
     {
         if (text.Length <= lengthMax) return text;
         var end = lengthMax - 3;

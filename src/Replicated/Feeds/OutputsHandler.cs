@@ -53,7 +53,7 @@ internal sealed class OutputsHandler(DomainDescription domain, IOutputStore stor
         var gateway = domain.UsableGateways().FirstOrDefault(one => one.Id == output.Gateway);
         if (context.IsStrict && gateway is null) return $"{output.Name}: the domain has no gateway {output.Gateway}";
         if (gateway is not null && SharedGatewayRules.Apply(domain.Tenant, gateway)
-            && SharedGatewayRules.ErrorIn(output, domain.Tenant) is { } forbidden)
+            && SharedGatewayRules.ErrorIn(output, domain.Tenant, domain.FeatureLevel) is { } forbidden)
         {
             return $"{output.Name}: {forbidden}";
         }

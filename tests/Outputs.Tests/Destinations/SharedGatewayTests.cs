@@ -41,7 +41,8 @@ public sealed class SharedGatewayTests
         {
             "syslog" => $"host: localhost, port: {port}, protocol: tcp",
             "mail" => $"address: soc@example.org, server: 'localhost:{port}'",
-            "slack" => $"url_file: {scratch["secret"]}",
+            "slack" or "teams" => $"url_file: {scratch["secret"]}",
+            "pagerduty" => $"url: '{url}', routing_key_file: {scratch["secret"]}",
             "matrix" => $"url: '{url}', token_file: {scratch["secret"]}, room: '!a:example.org'",
             "jira" or "gitlab" => $"url: '{url}', token_file: {scratch["secret"]}, project: SOC",
             _ => $"url: '{url}', token_file: {scratch["secret"]}",
@@ -58,6 +59,15 @@ public sealed class SharedGatewayTests
         using var accepted = await listener.AcceptSocketAsync();
         await end.CancelAsync();
         await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+    }
+
+    [Theory]
+    [InlineData("kind: teams, url_file: /etc/massif/tenants/acme/hook")]
+    [InlineData("kind: pagerduty, routing_key_file: /etc/massif/tenants/acme/key")]
+    public void Below_their_feature_level_the_paging_kinds_are_refused_as_by_older_cores(string to)
+    {
+        Assert.Null(ErrorIn(to));
+        Assert.EndsWith(" needs a gateway that belongs to acme", ErrorIn(to, FeatureLevels.Level3), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -122,7 +132,8 @@ public sealed class SharedGatewayTests
     [InlineData("kind: syslog, host: 172.32.0.1", null)]
     public void A_definition_that_shows_a_file_or_an_internal_address_is_refused(string to, string? error)
     {
-        var actual = SharedGatewayRules.ErrorIn(Parse(to), Acme with { OutputNetworks = [IPNetwork.Parse("10.7.0.0/16")] });
+        var tenant = Acme with { OutputNetworks = [IPNetwork.Parse("10.7.0.0/16")] };
+        var actual = SharedGatewayRules.ErrorIn(Parse(to), tenant, FeatureLevels.Newest);
         if (error is null) Assert.Null(actual);
         else Assert.Contains(error, actual, StringComparison.Ordinal);
     }
@@ -139,7 +150,7 @@ public sealed class SharedGatewayTests
         return signed.CopyWithPrivateKey(key);
     }
 
-    private static string? ErrorIn(string to) => SharedGatewayRules.ErrorIn(Parse(to), Acme);
+    private static string? ErrorIn(string to, int level = FeatureLevels.Newest) => SharedGatewayRules.ErrorIn(Parse(to), Acme, level);
 
     private static OutputDefinition Parse(string to, string send = "events") =>
         OutputList.Parse("outputs", $"outputs:\n  - {{name: out, gateway: gateway1, send: {send}, to: {{{to}}}}}\n", new())!.Outputs[0];

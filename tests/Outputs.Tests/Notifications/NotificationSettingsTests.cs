@@ -13,6 +13,9 @@ public sealed partial class NotificationSettingsTests
     [InlineData("{ kind: mail, address: 'a@b.org, c@d.org', server: mail.b.org }", "a@b.org, c@d.org through mail.b.org:587")]
     [InlineData("{ kind: mail, address: a@b.org, server: b.org, tls: tls, user: x, password_file: /p }", "a@b.org through b.org:465")]
     [InlineData("{ kind: slack, url_file: /etc/massif/slack }", "the URL in /etc/massif/slack")]
+    [InlineData("{ kind: teams, url_file: /etc/massif/teams }", "the workflow in /etc/massif/teams")]
+    [InlineData("{ kind: pagerduty, routing_key_file: /k }", "https://events.pagerduty.com/v2/enqueue")]
+    [InlineData("{ kind: pagerduty, routing_key_file: /k, region: eu }", "https://events.eu.pagerduty.com/v2/enqueue")]
     [InlineData("{ kind: matrix, url: 'https://m.org', room: '#soc:m.org', token_file: /t }", "#soc:m.org at https://m.org/")]
     [InlineData("{ kind: webhook, url: 'https://tool.org/x', per_hour: 60, wait: 1m, age_max: 7d, replayed: true }", "https://tool.org/x")]
     [InlineData($"{{ kind: program, path: /usr/local/bin/page, sha256: {Hash} }}", "/usr/local/bin/page")]
@@ -29,6 +32,10 @@ public sealed partial class NotificationSettingsTests
     [InlineData("{ kind: mail, address: a@b.org, server: m.org, tls: none, user: x, password_file: /p }", "without encryption")]
     [InlineData("{ kind: slack, url: 'https://hooks.slack.com/services/a' }", "url_file")]
     [InlineData("{ kind: matrix, url: 'https://m.org', room: '#soc:m.org' }", "token_file")]
+    [InlineData("{ kind: teams, url: 'https://example.org/a?sig=b' }", "url_file")]
+    [InlineData("{ kind: pagerduty, routing_key: abc }", "set routing_key_file")]
+    [InlineData("{ kind: pagerduty, routing_key_file: /k, region: asia }", "us, eu")]
+    [InlineData("{ kind: pagerduty, routing_key_file: /k, url: 'http://proxy.example.org' }", "without encryption")]
     [InlineData("{ kind: program, path: page, sha256: x }", "absolute")]
     [InlineData("{ kind: kafka }", "mail, slack, matrix, webhook, program")]
     [InlineData("{ kind: mail, address: a@b.org, per_hour: 0 }", "per_hour")]
@@ -36,7 +43,7 @@ public sealed partial class NotificationSettingsTests
 
     [Fact]
     public void An_unknown_kind_is_answered_with_all_kinds() =>
-        Assert.Contains("rabbitmq, mail, slack, matrix, program", Failures("{ kind: teams }", "events"), StringComparison.Ordinal);
+        Assert.Contains("rabbitmq, mail, slack, matrix, program", Failures("{ kind: pigeon }", "events"), StringComparison.Ordinal);
 
     [Fact]
     public void A_mail_about_every_event_is_refused_and_so_is_another_format()
@@ -53,7 +60,7 @@ public sealed partial class NotificationSettingsTests
         var text = File.ReadAllText(Path.Combine(folder.FullName, "docs/outputs/notifications.md"));
 
         var commands = Command().Matches(text).Select(match => match.Groups[1].Value.Split(' ')).ToList();
-        Assert.Equal(5, commands.Count);
+        Assert.Equal(7, commands.Count);
         foreach (var words in commands)
         {
             var settings = words.Skip(1).Select(word => word.Split('=', 2)).Select(pair => $"{pair[0]}: '{pair[1]}'");
@@ -76,7 +83,7 @@ public sealed partial class NotificationSettingsTests
         return (outputs?.Outputs[0], errors);
     }
 
-    [GeneratedRegex(@"^massif output add .* --to ((?:mail|slack|matrix|webhook) .*)$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^massif output add .* --to ((?:mail|slack|teams|pagerduty|matrix|webhook) .*)$", RegexOptions.Multiline)]
     private static partial Regex Command();
 
     [GeneratedRegex("^```yaml\n(outputs:.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]

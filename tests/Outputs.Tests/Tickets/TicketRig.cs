@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Outputs.Tests.Tickets;
 
-/// <summary>A ticket output and its system, on a simulated clock.</summary>
+/// <summary>A ticket or PagerDuty output and its system, on a simulated clock.</summary>
 internal sealed class TicketRig : IAsyncDisposable
 {
     private readonly string _folder = Scratch.CreateDirectory("massif-tickets").FullName;
@@ -46,6 +46,7 @@ internal sealed class TicketRig : IAsyncDisposable
             "cloud" => "jira, cloud: true, project: SOC, user: bot, token_file",
             "jira" => "jira, project: SOC, token_file",
             "servicenow" => "servicenow, user: bot, password_file",
+            "pagerduty" => "pagerduty, routing_key_file",
             "gitlab" => "gitlab, project: soc/cases, token_file",
             _ => "thehive, token_file",
         };
@@ -97,6 +98,13 @@ internal sealed class TicketRig : IAsyncDisposable
     public OutputRecord Of(Alarm incident, IncidentChangeKind kind, string text = "", Alarm? other = null) => Record(
         OutputItemKind.Incident,
         new IncidentChange(incident.Id, kind, other?.Id, other is null ? [] : [other.Id], "alice", text, Now).ToBytes());
+
+    public OutputRecord Of(AlarmVerb verb, params Alarm[] alarms)
+    {
+        var action = new AlarmAction(verb) { Alarms = [.. alarms.Select(alarm => $"{alarm.Id}")] };
+        var decision = new PastDecision(++_records, _time.GetUtcNow(), _time.GetUtcNow(), "alice", "alarms", 1, [.. action.Changes()]);
+        return Record(OutputItemKind.Decision, decision.ToJson());
+    }
 
     public Task<WriteResult> WriteAsync(params OutputRecord[] records) => _destination!.WriteAsync(records, default);
 

@@ -18,10 +18,8 @@ public sealed record SlackOptions(NotificationSettings Settings, string UrlFile)
     public static SlackOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        map.Refuse("url", "is a secret, and output settings are sent to every core: save it in a file on the gateway and set url_file");
-        var file = HttpSettings.FileOf(map, "url_file");
-        if (!map.Has("url_file") && !map.Has("url")) map.Error("url_file", "is missing");
-        return new(NotificationSettings.Read(map), file ?? "") { CaFile = HttpSettings.FileOf(map, "ca_file") };
+        var file = SecretUrl.FileOf(map);
+        return new(NotificationSettings.Read(map), file) { CaFile = HttpSettings.FileOf(map, "ca_file") };
     }
 
     /// <inheritdoc />

@@ -15,7 +15,7 @@ internal sealed class SlackTransport(SlackOptions options, TimeProvider time, Ad
     /// <inheritdoc />
     public async Task<string?> SendAsync(Notification message, CancellationToken cancel)
     {
-        _http ??= Open();
+        _http ??= SecretUrl.Open(options.UrlFile, options.CaFile, time, limit);
         var answer = await _http.PostAsync("", "application/json", BodyOf(message), cancel);
         if (answer.BlamesContents) return $"{_http.Name}: {answer.Reason}";
         return answer.IsSuccess ? null : throw _http.Refusal(answer);
@@ -50,15 +50,5 @@ internal sealed class SlackTransport(SlackOptions options, TimeProvider time, Ad
         }
 
         return bytes.WrittenMemory;
-    }
-
-    private HttpSender Open()
-    {
-        var text = HttpSecrets.Read(options.UrlFile);
-        if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || (url.Scheme != Uri.UriSchemeHttps && !url.IsLoopback))
-            throw new DestinationException($"{options.UrlFile} must contain an https:// URL on a single line");
-        var http = new HttpSender(new(url) { CaFile = options.CaFile, Gzip = false }, "Bearer", time, limit);
-        http.Open();
-        return http;
     }
 }

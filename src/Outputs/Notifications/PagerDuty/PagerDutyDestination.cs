@@ -1,0 +1,95 @@
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Outputs.Notifications.PagerDuty;
+
+/// <summary>Triggers an alert for each notification, and acknowledges and resolves it with its incident.</summary>
+internal sealed partial class PagerDutyDestination : ITimedDestination
+{
+    // An integration key takes about 120 events a minute. A mass closing must leave room for new alerts.
+    private static readonly TimeSpan UpdatePause = TimeSpan.FromSeconds(1);
+
+    private readonly DestinationContext _context;
+    private readonly PagerDutyClient _client;
+    private readonly PageBook _book;
+    private readonly NotifyingDestination _triggers;
+    private (long From, TimeSpan Length) _updatePause;
+    private string? _triggerError, _updateError;
+    private int _failures;
+
+    public PagerDutyDestination(PagerDutyOptions options, DestinationContext context)
+    {
+        (_context, _client, _book) = (context, new(options, context), new(context));
+        _triggers = new(options.Settings, options.Target, () => new PagerDutyTransport(_client, _book), context);
+        _updatePause = (context.Time.GetTimestamp(), TimeSpan.Zero);
+    }
+
+    public TimeSpan? Pause => _triggerError is null && _book.Waiting.Any() ? new[] { UntilUpdate, _triggers.Pause }.Min() : _triggers.Pause;
+
+    private TimeSpan UntilUpdate =>
+        _updatePause.Length - _context.Time.GetElapsedTime(_updatePause.From) is { Ticks: > 0 } left ? left : TimeSpan.Zero;
+
+    public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
+    {
+        _book.Load();
+        return _triggers.OpenAsync(mark, cancel);
+    }
+
+    public async Task<WriteResult> WriteAsync(IReadOnlyList<OutputRecord> records, CancellationToken cancel)
+    {
+        foreach (var record in records) _book.Follow(record);
+        try
+        {
+            _book.Save();
+        }
+        catch (DestinationException)
+        {
+            await _triggers.WriteAsync(records, cancel); // The block comes again, but its alerts must not wait for the disk.
+            await _triggers.ContinueAsync(cancel);
+            throw;
+        }
+
+        return await _triggers.WriteAsync(records, cancel);
+    }
+
+    public async Task<string?> ContinueAsync(CancellationToken cancel)
+    {
+        _triggerError = await _triggers.ContinueAsync(cancel);
+        if (_triggerError is not null) return _triggerError;
+        if (_book.Waiting.FirstOrDefault() is not { } page) return null;
+        if (UntilUpdate == TimeSpan.Zero) await UpdateAsync(page, cancel);
+        return _updateError;
+    }
+
+    /// <summary>Triggers an alert that says that it is only a test.</summary>
+    public Task TestAsync(CancellationToken cancel) => _triggers.TestAsync(cancel);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _triggers.DisposeAsync();
+        _client.Dispose();
+    }
+
+    private async Task UpdateAsync(Page page, CancellationToken cancel)
+    {
+        var pause = UpdatePause;
+        try
+        {
+            await _client.UpdateAsync(page.Key, page.Due, cancel);
+            _book.OnSent(page);
+            (_updateError, _failures) = (null, 0);
+            _book.TrySave(); // At worst, a restart repeats the step.
+        }
+        catch (DestinationException failure)
+        {
+            if (_failures == 0) LogFails(_context.Logger, _context.Output, failure.Message);
+            _updateError = $"alert updates waiting: {_book.Waiting.Count()}; {failure.Message}";
+            var backoff = TimeSpan.FromSeconds(Math.Min(5 << Math.Min(_failures++, 5), 120));
+            pause = failure.RetryAfter > backoff ? failure.RetryAfter : backoff;
+        }
+
+        _updatePause = (_context.Time.GetTimestamp(), pause);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Reason}; retrying")]
+    private static partial void LogFails(ILogger logger, string output, string reason);
+}

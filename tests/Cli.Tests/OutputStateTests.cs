@@ -1,0 +1,30 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli.Tests;
+
+public sealed class OutputStateTests
+{
+    [Theory]
+    [InlineData(0UL, "works")]
+    [InlineData(2UL, "incomplete")]
+    public void An_output_works_only_if_nothing_was_rejected(ulong refused, string state)
+    {
+        using var text = new StringWriter();
+        OutputTable.Of([new("soc", "gateway1", 9, 0, 9, refused, null) { GatewayIsLinked = true }]).WriteTo(text);
+        Assert.Matches($"soc +gateway1 +{state} ", text.ToString());
+    }
+
+    [Theory]
+    [InlineData("teams", "url_file=/a")]
+    [InlineData("pagerduty", "routing_key_file=/a")]
+    public void Teams_and_PagerDuty_require_an_upgrade(string kind, string setting)
+    {
+        var text = OutputEdit.Add(OutputList.Empty, [("name", "soc"), ("gateway", "gateway1"), ("send", "incidents")], kind, [setting]);
+        Assert.NotNull(OutputEdit.Check("outputs", text, new()));
+        var errors = new ConfigErrors();
+        Assert.Null(OutputEdit.Check("outputs", text, errors, FeatureLevels.Level3));
+        Assert.Contains("massif domain upgrade", OutputEdit.InOptions(Assert.Single(errors.Items)), StringComparison.Ordinal);
+    }
+}
