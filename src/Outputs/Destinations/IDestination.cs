@@ -107,6 +107,9 @@ public sealed record DestinationContext(string Output, string Directory, TimePro
     /// <summary>Gets whether the output is past its start, so that the files of an earlier run should exist.</summary>
     public bool IsResumed { get; init; }
 
+    /// <summary>Whether an earlier run accepted records.</summary>
+    public bool HasRecords { get; init; }
+
     /// <summary>Gets the addresses that it may reach; null for all. A kind that obeys it is in <see cref="SharedGatewayRules"/>.</summary>
     public AddressLimit? Limit { get; init; }
 

@@ -57,6 +57,7 @@ internal sealed class OutputWriter : IAsyncDisposable
         var context = new DestinationContext(definition.Name, directory, time, logger)
         {
             IsResumed = progress.Through > progress.Start,
+            HasRecords = progress.Records > 0,
             Tenant = definition.Tenant.IsDefault ? null : definition.Tenant.Name,
             Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
                 ? new(tenant.OutputNetworks)

@@ -158,7 +158,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         }
 
         if (missing.Gaps > 0)
-            text.Append("\nThe cores deleted some entries before this gateway received them. They may have included alarms.\n");
+            text.Append("\nSome entries were lost before this gateway could announce them. They may have included alarms.\n");
     }
 
     /// <summary>Says what to do. Operators have signed these texts, so links and commands in them stay as they are.</summary>

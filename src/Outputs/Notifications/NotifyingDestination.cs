@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Events;
+using Massif.Outputs.Notifications.Mail;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -18,6 +19,7 @@ internal sealed partial class NotifyingDestination(
 
     private readonly MessageMaker _maker = new(context.Output, settings.In(context.Tenant).Console);
     private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.notified.json");
+    private readonly List<(OutputRecord Record, string Reason)> _remainders = []; // The gateway takes them after each turn.
     private Notifier? _notifier;
     private ITransport? _transport;
     private string? _error; // Why the last message could not be sent; null if it was.
@@ -35,7 +37,10 @@ internal sealed partial class NotifyingDestination(
     /// <inheritdoc />
     public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
     {
-        _notifier ??= new(_maker, settings, Try(Read));
+        if (_notifier is not null) return Task.CompletedTask;
+        var state = Try(Read);
+        _notifier = new(_maker, settings, state ?? new());
+        if (state is null) _notifier.AddGap(ReadClock()); // The file may have had alarms that were not announced yet.
         return Task.CompletedTask;
     }
 
@@ -44,16 +49,21 @@ internal sealed partial class NotifyingDestination(
     {
         if (_notifier is not { } notifier) throw new DestinationException($"{_path} is not open.");
         var (now, ignored) = (ReadClock(), 0);
-        foreach (var record in records)
+        var refused = new List<RefusedRecord>();
+        foreach (var (index, record) in records.Index())
         {
-            if (record.Bytes.IsEmpty) notifier.AddGap(now);
+            if (PartialMail.In(record) is { } mail)
+            {
+                if (await ResendAsync(mail, cancel) is { } reason) refused.Add(new(index, reason));
+            }
+            else if (record.Bytes.IsEmpty) notifier.AddGap(now);
             else if (NotificationOptions.ChangeIn(record) is { } change) notifier.Add(change);
             else if (NotificationOptions.DecisionIn(record.Bytes.Span) is { } decision) notifier.Add(decision, now);
             else if (!notifier.Add(Alarm.Read(record.Bytes.Span), record.Time, now)) ignored++;
         }
 
         if (ignored > 0) LogIgnored(context.Logger, context.Output, ignored);
-        if (ignored == records.Count) return WriteResult.Taken;
+        if (ignored == records.Count && File.Exists(_path)) return WriteResult.Taken;
         try
         {
             Try(Save);
@@ -64,7 +74,7 @@ internal sealed partial class NotifyingDestination(
             throw;
         }
 
-        return WriteResult.Taken;
+        return new(refused, default) { Undecided = 0 };
     }
 
     /// <inheritdoc />
@@ -76,6 +86,7 @@ internal sealed partial class NotifyingDestination(
             while (_notifier.Next(ReadClock()) is { } message)
             {
                 await SendAsync(message, cancel);
+                if (_transport?.Remainder is { } remainder) _remainders.Add(remainder);
                 _notifier.OnSent(message, ReadClock());
                 Try(Save);
                 LogSent(context.Logger, context.Output, message.Subject);
@@ -97,11 +108,38 @@ internal sealed partial class NotifyingDestination(
     }
 
     /// <inheritdoc />
+    public void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store)
+    {
+        store([.. _remainders.Select(one => one.Record)], [.. _remainders.Select((one, index) => new RefusedRecord(index, one.Reason))]);
+        _remainders.Clear();
+    }
+
+    /// <inheritdoc />
     public async ValueTask DisposeAsync() => await CloseAsync();
 
     /// <summary>Sends a message that says that it is only a test.</summary>
     /// <exception cref="DestinationException">It was not taken.</exception>
-    public async Task TestAsync(CancellationToken cancel) => await SendAsync(_maker.Test(ReadClock()), cancel);
+    public async Task TestAsync(CancellationToken cancel)
+    {
+        await SendAsync(_maker.Test(ReadClock()), cancel);
+        if (_transport?.Remainder is { } remainder) throw new DestinationException($"The test was sent, but {remainder.Reason}");
+    }
+
+    /// <summary>Sends a mail to the recipients who were rejected. Returns the reason if none of them gets it.</summary>
+    private async Task<string?> ResendAsync(PartialMail mail, CancellationToken cancel)
+    {
+        if ((_transport ??= createTransport()) is not MailTransport transport) return "only a mail output can resend a mail";
+        try
+        {
+            var reason = await transport.SendAsync(mail, cancel);
+            if (transport.Remainder is { } remainder) _remainders.Add(remainder);
+            return reason;
+        }
+        catch (DestinationException failure)
+        {
+            return failure.Message; // An address that stays wrong must not stop the output.
+        }
+    }
 
     private async Task SendAsync(Notification message, CancellationToken cancel)
     {
@@ -140,12 +178,14 @@ internal sealed partial class NotifyingDestination(
         return (_clock.Wall - DateTimeOffset.UnixEpoch).Ticks * 100;
     }
 
-    private NotifierState Read()
+    /// <summary>Returns null if the state was lost.</summary>
+    private NotifierState? Read()
     {
-        if (!File.Exists(_path)) return new();
-        if (NotifierState.FromJson(File.ReadAllBytes(_path)) is { } state) return state;
+        var exists = File.Exists(_path);
+        if (!exists && !context.HasRecords) return new();
+        if (exists && NotifierState.FromJson(File.ReadAllBytes(_path)) is { } state) return state;
         LogUnreadable(context.Logger, context.Output, _path);
-        return new();
+        return null;
     }
 
     private bool Save()
@@ -181,6 +221,6 @@ internal sealed partial class NotifyingDestination(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "output {Output}: {File} is corrupt or has an unsupported version; a notification may be sent twice")]
+        Message = "output {Output}: {File} is missing, corrupt or of an unsupported version; notifications may be lost or repeated")]
     private static partial void LogUnreadable(ILogger logger, string output, string file);
 }

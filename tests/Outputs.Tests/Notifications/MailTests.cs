@@ -1,6 +1,9 @@
 using System.Security.Cryptography.X509Certificates;
+using Massif.Outputs.Gateway;
+using Massif.Outputs.Notifications;
 using Massif.Outputs.Notifications.Mail;
 using Massif.Outputs.Tests.Destinations;
+using Microsoft.Extensions.Logging.Abstractions;
 using MimeKit;
 
 namespace Massif.Outputs.Tests.Notifications;
@@ -64,6 +67,47 @@ public sealed class MailTests : IDisposable
         server.Unknown = ["boss", "soc"];
         var refusal = await Assert.ThrowsAsync<DestinationException>(() => Messages.SendAsync(To(server), Messages.About("a")));
         Assert.Contains("boss@example.org", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_rejected_recipient_is_counted_and_a_retry_goes_only_to_those_without_the_mail()
+    {
+        await using var server = await MailServer.StartAsync();
+        server.Unknown = ["boss"];
+        var options = To(server) with { Settings = new() { Wait = TimeSpan.Zero } };
+        var context = new DestinationContext("night", _folder, TimeProvider.System, NullLogger.Instance);
+        var now = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
+        Assert.Equal(1UL, await DeliverAsync(retries: 0, new OutputRecord(new("alarm/1"), now, Samples.Alarm().ToBytes(isDescribed: true))));
+        Assert.Equal(1UL, await DeliverAsync(retries: 1));
+        options = options with { Addresses = ["soc@example.org", "chief@example.org"] };
+        Assert.Equal(0UL, await DeliverAsync(retries: 1));
+        Assert.Equal(["soc@example.org", "chief@example.org"], server.Mails.Select(mail => Assert.Single(mail.To)));
+        Assert.Single(server.Mails.Select(one => one.Mail.TextBody).Distinct());
+
+        async Task<ulong> DeliverAsync(int retries, params OutputRecord[] records)
+        {
+            var progress = OutputProgress.Behind(0);
+            var link = new DestinationLink(options, context, default, error => throw new IOException(error), default);
+            var delivery = new Delivery(link, context, progress, (latest, _) =>
+            {
+                progress = latest!;
+                return default;
+            }, default);
+            await delivery.StartAsync(retries);
+            await delivery.WriteAsync(records, new(1));
+            await link.CloseAsync();
+            return progress.Refused;
+        }
+    }
+
+    [Fact]
+    public async Task The_output_test_names_a_rejected_recipient()
+    {
+        await using var server = await MailServer.StartAsync();
+        server.Unknown = ["boss"];
+        await using var output = (NotifyingDestination)To(server).Create(new("night", _folder, TimeProvider.System, NullLogger.Instance));
+        var failure = await Assert.ThrowsAsync<DestinationException>(() => output.TestAsync(default));
+        Assert.Contains("boss@example.org", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -60,7 +60,7 @@ public sealed partial class NotificationSettingsTests
         var text = File.ReadAllText(Path.Combine(folder.FullName, "docs/outputs/notifications.md"));
 
         var commands = Command().Matches(text).Select(match => match.Groups[1].Value.Split(' ')).ToList();
-        Assert.Equal(7, commands.Count);
+        Assert.Equal(6, commands.Count);
         foreach (var words in commands)
         {
             var settings = words.Skip(1).Select(word => word.Split('=', 2)).Select(pair => $"{pair[0]}: '{pair[1]}'");

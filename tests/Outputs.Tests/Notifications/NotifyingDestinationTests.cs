@@ -170,6 +170,24 @@ public sealed class NotifyingDestinationTests : IDisposable
         Assert.Contains("1 more alarm came too fast or too late to be listed: 1 ", message.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task People_are_told_if_the_file_with_the_waiting_alarms_is_lost(bool isCorrupt)
+    {
+        if (isCorrupt) await File.WriteAllTextAsync(Path.Combine(_folder, "night.notified.json"), "{");
+        var context = new DestinationContext("night", _folder, _time, NullLogger.Instance) { HasRecords = true };
+        for (var start = 0; start < 2; start++)
+        {
+            await using var destination = (ITimedDestination)new ScriptedOptions(_transport).Create(context);
+            await destination.OpenAsync(default, default);
+            _time.Advance(TimeSpan.FromSeconds(5));
+            Assert.Null(await destination.ContinueAsync(default));
+        }
+
+        Assert.Equal("Alarms may be missing", Assert.Single(_transport.Taken).Subject);
+    }
+
     private static OutputRecord[] Block(Alarm alarm) => Block((format, to) => format.Write(to, alarm));
 
     private static OutputRecord[] Block(Action<IOutputFormat, ArrayBufferWriter<byte>> write)

@@ -7,17 +7,37 @@ namespace Massif.Outputs.Notifications.Mail;
 /// <summary>Sends notifications as mails in plain text.</summary>
 internal sealed partial class MailTransport(MailOptions options, DestinationContext context) : ITransport
 {
-    private readonly MailSender _sender = new(options, context.Time, context.Limit);
+    /// <inheritdoc />
+    public (OutputRecord Record, string Reason)? Remainder { get; private set; }
 
     /// <inheritdoc />
-    public async Task<string?> SendAsync(Notification message, CancellationToken cancel)
+    public Task<string?> SendAsync(Notification message, CancellationToken cancel) =>
+        SendAsync(new PartialMail(message.Id, message.Thread, message.Severity, message.Subject, message.Text, []), cancel);
+
+    /// <summary>Sends a mail to those who do not have it yet. Returns the reason if the server rejects its contents.</summary>
+    /// <exception cref="DestinationException">Nobody got it.</exception>
+    public async Task<string?> SendAsync(PartialMail message, CancellationToken cancel)
     {
-        using var mail = _sender.Create(message.Subject);
-        mail.MessageId = $"{message.Id}@{_sender.Host}"; // A repeated mail has the same ID, and many clients show only one of them.
+        Remainder = null;
+        var recipients = options.Addresses.Except(message.Reached).ToList();
+        if (recipients.Count == 0) return null;
+
+        var sender = new MailSender(options with { Addresses = recipients }, context.Time, context.Limit);
+        using var mail = sender.Create(message.Subject);
+        mail.MessageId = $"{message.Id}@{sender.Host}"; // A repeated mail has the same ID, and many clients show only one of them.
         mail.Importance = message.Severity >= AlarmSeverity.High ? MessageImportance.High : MessageImportance.Normal;
         mail.Body = new TextPart("plain") { Text = message.Text + "\n" };
-        mail.References.Add($"{message.Thread}.incident@{_sender.Host}"); // So clients show the mails about one incident together.
-        return await _sender.SendAsync(mail, refused => LogRefused(context.Logger, context.Output, refused), cancel);
+        mail.References.Add($"{message.Thread}.incident@{sender.Host}"); // So clients show the mails about one incident together.
+        var rejections = new List<string>(); // Each begins with its address.
+        if (await sender.SendAsync(mail, rejections.Add, cancel) is { } reason) return reason;
+        if (rejections.Count == 0) return null;
+
+        var rejected = string.Join("; ", rejections);
+        LogRefused(context.Logger, context.Output, rejected);
+        var reached = recipients.Where(address => !rejections.Exists(line => line.StartsWith($"{address}:", StringComparison.Ordinal)));
+        var rest = message with { Reached = [.. message.Reached, .. reached] };
+        Remainder = (rest.ToRecord(context.Time.GetUtcNow()), $"the mail server rejected some recipients: {rejected}");
+        return null;
     }
 
     /// <inheritdoc />
