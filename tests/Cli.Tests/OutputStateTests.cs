@@ -9,12 +9,8 @@ public sealed class OutputStateTests
     [Theory]
     [InlineData(0UL, "works")]
     [InlineData(2UL, "incomplete")]
-    public void An_output_works_only_if_nothing_was_rejected(ulong refused, string state)
-    {
-        using var text = new StringWriter();
-        OutputTable.Of([new("soc", "gateway1", 9, 0, 9, refused, null) { GatewayIsLinked = true }]).WriteTo(text);
-        Assert.Matches($"soc +gateway1 +{state} ", text.ToString());
-    }
+    public void An_output_works_only_if_nothing_was_rejected(ulong refused, string state) =>
+        Assert.Equal(state, OutputTable.StateOf(new("soc", "gateway1", Records: 9, Refused: refused)));
 
     [Theory]
     [InlineData("teams", "url_file=/a")]

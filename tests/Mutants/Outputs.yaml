@@ -147,3 +147,10 @@
   replicas: 4
   violates: [OnlyAgreed]
   seed: 3
+
+- name: Cores accept Teams on a shared gateway below its feature level
+  patches:
+    - file: src/Contracts/Feeds/SharedGatewayRules.cs
+      find: 'Feature.PagingOutputs.IsAt(featureLevel) ||'
+      replace: 'featureLevel > 0 ||'
+  test: SharedGatewayTests.Below_their_feature_level_the_paging_kinds_are_refused_as_by_older_cores

@@ -28,7 +28,8 @@ internal static class OutputTable
         return table;
     }
 
-    private static string StateOf(OutputReport output)
+    /// <summary>Returns the word in the column STATE.</summary>
+    public static string StateOf(OutputReport output)
     {
         if (output.Paused) return "paused";
         if (output.IsStuck || output.Trouble is not null) return "stuck";

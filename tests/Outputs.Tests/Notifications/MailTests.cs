@@ -77,7 +77,8 @@ public sealed class MailTests : IDisposable
         var options = To(server) with { Settings = new() { Wait = TimeSpan.Zero } };
         var context = new DestinationContext("night", _folder, TimeProvider.System, NullLogger.Instance);
         var now = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
-        Assert.Equal(1UL, await DeliverAsync(retries: 0, new OutputRecord(new("alarm/1"), now, Samples.Alarm().ToBytes(isDescribed: true))));
+        var alarm = new OutputRecord(new("alarm/1"), now, Samples.Alarm().ToBytes(isDescribed: true));
+        Assert.Equal(1UL, await DeliverAsync(retries: 0, alarm));
         Assert.Equal(1UL, await DeliverAsync(retries: 1));
         options = options with { Addresses = ["soc@example.org", "chief@example.org"] };
         Assert.Equal(0UL, await DeliverAsync(retries: 1));
