@@ -94,6 +94,9 @@ internal sealed record MissingAlarms(long Low, long Medium, long High, long Crit
 /// <summary>Brings messages to people or programs. It does not try again by itself, and limits how long it waits.</summary>
 internal interface ITransport : IAsyncDisposable
 {
+    /// <summary>The beginning of the ID of a <see cref="Remainder"/>.</summary>
+    const string RemainderPrefix = "remainder/";
+
     /// <summary>If only some recipients got the last message: the record that sends it to the others, and why they did not.</summary>
     (OutputRecord Record, string Reason)? Remainder => null;
 
@@ -101,4 +104,8 @@ internal interface ITransport : IAsyncDisposable
     /// <returns>Why the other side does not want its contents; null if it has taken the message.</returns>
     /// <exception cref="DestinationException">It cannot be sent now; it comes again.</exception>
     Task<string?> SendAsync(Notification message, CancellationToken cancel);
+
+    /// <summary>Sends a <see cref="Remainder"/>. The result and the exceptions are those of <see cref="SendAsync"/>.</summary>
+    Task<string?> ResendAsync(OutputRecord remainder, CancellationToken cancel) =>
+        Task.FromResult<string?>("the message was meant for another kind of destination");
 }

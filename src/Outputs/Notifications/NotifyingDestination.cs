@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Events;
-using Massif.Outputs.Notifications.Mail;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -52,9 +51,9 @@ internal sealed partial class NotifyingDestination(
         var refused = new List<RefusedRecord>();
         foreach (var (index, record) in records.Index())
         {
-            if (PartialMail.In(record) is { } mail)
+            if (record.Id.ToString().StartsWith(ITransport.RemainderPrefix, StringComparison.Ordinal))
             {
-                if (await ResendAsync(mail, cancel) is { } reason) refused.Add(new(index, reason));
+                if (await ResendAsync(record, cancel) is { } reason) refused.Add(new(index, reason));
             }
             else if (record.Bytes.IsEmpty) notifier.AddGap(now);
             else if (NotificationOptions.ChangeIn(record) is { } change) notifier.Add(change);
@@ -125,14 +124,14 @@ internal sealed partial class NotifyingDestination(
         if (_transport?.Remainder is { } remainder) throw new DestinationException($"The test was sent, but {remainder.Reason}");
     }
 
-    /// <summary>Sends a mail to the recipients who were rejected. Returns the reason if none of them gets it.</summary>
-    private async Task<string?> ResendAsync(PartialMail mail, CancellationToken cancel)
+    /// <summary>Sends a message to the recipients who were rejected. Returns the reason if none of them gets it.</summary>
+    private async Task<string?> ResendAsync(OutputRecord record, CancellationToken cancel)
     {
-        if ((_transport ??= createTransport()) is not MailTransport transport) return "only a mail output can resend a mail";
+        _transport ??= createTransport();
         try
         {
-            var reason = await transport.SendAsync(mail, cancel);
-            if (transport.Remainder is { } remainder) _remainders.Add(remainder);
+            var reason = await _transport.ResendAsync(record, cancel);
+            if (_transport.Remainder is { } remainder) _remainders.Add(remainder);
             return reason;
         }
         catch (DestinationException failure)

@@ -14,9 +14,15 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
     public Task<string?> SendAsync(Notification message, CancellationToken cancel) =>
         SendAsync(new PartialMail(message.Id, message.Thread, message.Severity, message.Subject, message.Text, []), cancel);
 
+    /// <inheritdoc />
+    public Task<string?> ResendAsync(OutputRecord remainder, CancellationToken cancel) => SendAsync(PartialMail.In(remainder), cancel);
+
+    /// <inheritdoc />
+    public ValueTask DisposeAsync() => default;
+
     /// <summary>Sends a mail to those who do not have it yet. Returns the reason if the server rejects its contents.</summary>
     /// <exception cref="DestinationException">Nobody got it.</exception>
-    public async Task<string?> SendAsync(PartialMail message, CancellationToken cancel)
+    private async Task<string?> SendAsync(PartialMail message, CancellationToken cancel)
     {
         Remainder = null;
         var recipients = options.Addresses.Except(message.Reached).ToList();
@@ -39,9 +45,6 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
         Remainder = (rest.ToRecord(context.Time.GetUtcNow()), $"the mail server rejected some recipients: {rejected}");
         return null;
     }
-
-    /// <inheritdoc />
-    public ValueTask DisposeAsync() => default;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: email sent, but some recipients were rejected: {Refused}")]
     private static partial void LogRefused(ILogger logger, string output, string refused);

@@ -15,19 +15,16 @@ namespace Massif.Outputs.Notifications.Mail;
 internal sealed record PartialMail(
     string Id, string Thread, AlarmSeverity Severity, string Subject, string Text, IReadOnlyList<string> Reached)
 {
-    private const string Prefix = "mail/";
-
-    /// <summary>Returns the mail in a record; null if it has something else.</summary>
-    public static PartialMail? In(OutputRecord record) => record.Id.ToString().StartsWith(Prefix, StringComparison.Ordinal)
-        ? JsonSerializer.Deserialize(PastDecision.FromJson(record.Bytes.Span).Changes[0], PartialMailJsonContext.Default.PartialMail)
-        : null;
+    /// <summary>Reads what <see cref="ToRecord"/> returned.</summary>
+    public static PartialMail In(OutputRecord record) =>
+        JsonSerializer.Deserialize(PastDecision.FromJson(record.Bytes.Span).Changes[0], PartialMailJsonContext.Default.PartialMail)!;
 
     /// <summary>Returns it as a rejected record. That has the form of a decision, which an older gateway ignores on a retry.</summary>
     public OutputRecord ToRecord(DateTimeOffset now)
     {
         var json = JsonSerializer.Serialize(this, PartialMailJsonContext.Default.PartialMail);
         var bytes = new PastDecision(0, now, now, "gateway", "mail", 0, [json]).ToJson();
-        return new(new(Prefix + Id), (now - DateTimeOffset.UnixEpoch).Ticks * 100, bytes);
+        return new(new(ITransport.RemainderPrefix + Id), (now - DateTimeOffset.UnixEpoch).Ticks * 100, bytes);
     }
 }
 
