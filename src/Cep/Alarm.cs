@@ -118,7 +118,7 @@ public sealed class Alarm
     /// <summary>Gets the ID of its incident; null below feature level 3.</summary>
     public AlarmId? Incident { get; private init; }
 
-    /// <summary>Gets how often this revision has changed its incident or links. It is 0 in the feed and in the ledger.</summary>
+    /// <summary>Gets how often this revision has changed its incident, links or dates. It is 0 in the feed and in the ledger.</summary>
     public int Moves { get; private init; }
 
     /// <summary>Gets the addresses, hosts and accounts of the event that raised it, other than those in the key.</summary>
@@ -193,6 +193,10 @@ public sealed class Alarm
     /// <summary>Returns this revision after it has moved to another incident or gained links.</summary>
     public Alarm MovedTo(AlarmId incident, ImmutableArray<EntityLink> links) =>
         new(this) { Incident = incident, Links = links, Moves = Moves + 1 };
+
+    /// <summary>Returns this revision with no time after a limit, in nanoseconds since 1970 UTC. That counts as a move.</summary>
+    public Alarm DatedBackTo(long time) =>
+        new(this) { First = Math.Min(First, time), Last = Math.Min(Last, time), Closes = Math.Min(Closes, time), Moves = Moves + 1 };
 
     /// <summary>Returns this revision without erased events, and without any value that they may have supplied.</summary>
     /// <param name="isErased">Returns whether an event is erased.</param>

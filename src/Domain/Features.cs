@@ -273,8 +273,8 @@ public enum Feature
     /// <summary>A retirement can name the key of an agent that the cores do not know.</summary>
     RetiredKeys,
 
-    /// <summary>An incident has every key field of its alarms as an entity and in its title.</summary>
-    IncidentKeys,
+    /// <summary>A reset of agreed time dates back the alarms of the wrong time, and closes the one that reported it.</summary>
+    RedatedAlarms,
 
     /// <summary>A token can have the right to read incidents, alarms, rules and proofs.</summary>
     AlarmTokens,

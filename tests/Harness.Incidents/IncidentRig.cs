@@ -121,6 +121,20 @@ public sealed class IncidentRig
 
     public void Edit(Action<IncidentBook> edit) => Cut(state => edit(state.Get<AgreedIncidents>().Book));
 
+    /// <summary>Resets agreed time to an earlier one.</summary>
+    public void ResetTime(DateTimeOffset time)
+    {
+        var from = Now;
+        Time = time;
+        Cut(state =>
+        {
+            foreach (var application in state.Applications) application.ResetTime(new(from, Now));
+        });
+        Compare();
+    }
+
+    public void Raise(BuiltInRule rule) => Cut(state => state.Correlation.OnAlarm(Alarm.Of(rule, "test", Now)));
+
     public void Upgrade() =>
         (State, _restored) = (Restore(Create(FeatureLevels.Newest, Counters)), Restore(Create(FeatureLevels.Newest, new())));
 

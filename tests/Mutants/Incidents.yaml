@@ -242,3 +242,17 @@
       find: 'mergesFloods: true'
       replace: 'mergesFloods: false'
   test: GroupingTests.Incidents_keep_their_IDs_in_an_upgrade
+
+- name: A reset leaves alarms in the future
+  patches:
+    - file: src/Replicated/Alarms/FutureAlarms.cs
+      find: 'alarm.DatedBackTo(reset.To)'
+      replace: 'alarm.DatedBackTo(reset.From)'
+  test: FutureAlarmTests.A_reset_dates_back_the_alarms_of_the_wrong_time_and_closes_the_one_that_reported_it
+
+- name: A reset closes every alarm of the wrong time
+  patches:
+    - file: src/Replicated/Alarms/FutureAlarms.cs
+      find: 'alarm.RuleId == BuiltInRule.WrongTime.Id && isUntouched'
+      replace: 'isUntouched'
+  test: FutureAlarmTests.A_reset_dates_back_the_alarms_of_the_wrong_time_and_closes_the_one_that_reported_it

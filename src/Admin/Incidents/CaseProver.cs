@@ -7,14 +7,15 @@ using static System.FormattableString;
 
 namespace Massif.Admin;
 
-/// <summary>Makes one report: proves a case's alarms, decisions and attached events, and records the page's hash in the ledger.</summary>
+/// <summary>Makes one report: proves a case's alarms, decisions and events, and records the page's hash in the ledger.</summary>
 internal sealed class CaseProver(OperationContext context, IncidentCase subject)
 {
     private const int MaxProofs = 1_000; // Of alarms, and of events.
+    private const int MaxAlarmsWithLines = 100; // Each line takes a round of signatures.
     private const string NotFound = "it is erased, or older than the ledger";
 
     private readonly LedgerClient _ledger = new(context.Cores, context.Domain ?? throw context.Unknown("the domain"));
-    private readonly List<(Proof Proof, ProvenEntry Entry)> _proofs = [];
+    private readonly List<(Proof Proof, ProvenEntry Entry)> _proofs = [], _lineProofs = [];
     private readonly List<string> _gaps = [.. subject.Warnings];
     private long _bytes;
 
@@ -23,10 +24,18 @@ internal sealed class CaseProver(OperationContext context, IncidentCase subject)
         Func<CaseReport, Task<string>> render, CancellationToken cancel)
     {
         if (context.WhyRestricted("the report of an incident") is { } reason) throw Failure.NotDone(reason);
+        var chosen = AlarmLines.Choose(subject.Info.Incident.Alarms, MaxAlarmsWithLines).ToList();
+        var lines = await AlarmLines.ReadAsync(chosen, context.Cores.GetAlarmAsync, cancel);
+        _gaps.AddRange(chosen.Where(id => lines[id].HasFailed).Select(id => $"The log lines of alarm {id}: {lines[id].Note}"));
         Checkpoint? checkpoint = null;
-        await TryAsync("The ledger", async () => await ProveAsync(checkpoint = await _ledger.GetCheckpointAsync(cancel), cancel));
+        await TryAsync("The ledger", async () =>
+        {
+            checkpoint = await _ledger.GetCheckpointAsync(cancel);
+            await ProveAsync(checkpoint, cancel);
+            await ProveLinesAsync(chosen.SelectMany(id => lines[id].Lines), checkpoint, cancel);
+        });
         var policy = checkpoint is null ? null : DomainPolicy.TextOf(context.Domain!, checkpoint.Head.Origin);
-        var report = new CaseReport(context.Domain!.Name, subject, _proofs, _gaps, policy);
+        var report = new CaseReport(context.Domain!.Name, subject, _proofs, _gaps, policy) { Lines = lines, LineProofs = _lineProofs };
         var page = await render(report);
         try
         {
@@ -93,7 +102,7 @@ internal sealed class CaseProver(OperationContext context, IncidentCase subject)
             await TryAsync(Invariant($"The decision of {entry.By} at {entry.Time:u}"), async () =>
             {
                 var proof = await prove(entry);
-                Add(proof, ProofVerifier.Verify(proof, policy));
+                Add(_proofs, proof, ProofVerifier.Verify(proof, policy));
             });
         }
 
@@ -105,25 +114,31 @@ internal sealed class CaseProver(OperationContext context, IncidentCase subject)
         async Task ProveAllAsync(string kind, List<string> ids)
         {
             if (ids.Count > MaxProofs) _gaps.Add(Invariant($"{kind}s beyond the limit of {MaxProofs:N0}: {ids.Count - MaxProofs:N0}."));
-            foreach (var id in ids.Take(MaxProofs)) await TryAsync($"{kind} {id}", () => ProveAsync(id, checkpoint, cancel));
+            foreach (var id in ids.Take(MaxProofs)) await TryAsync($"{kind} {id}", () => ProveAsync(_proofs, id, checkpoint, cancel));
         }
     }
 
-    private async Task ProveAsync(string id, Checkpoint checkpoint, CancellationToken cancel)
+    private async Task ProveLinesAsync(IEnumerable<AlarmLine> lines, Checkpoint checkpoint, CancellationToken cancel)
+    {
+        foreach (var id in lines.Select(line => line.Id).Except(_proofs.Select(one => one.Entry.Id ?? "")))
+            await TryAsync($"The log line {id}", () => ProveAsync(_lineProofs, id, checkpoint, cancel));
+    }
+
+    private async Task ProveAsync(List<(Proof, ProvenEntry)> proofs, string id, Checkpoint checkpoint, CancellationToken cancel)
     {
         var (proof, entry) = await _ledger.ProveAsync(id, checkpoint, cancel);
         // The proof of a batch would disclose events that have nothing to do with the case.
         var own = entry.OtherEvents == 0 ? proof : await _ledger.GetStatementAsync(proof, entry, cancel);
-        Add(own ?? throw new LedgerGapException("fewer than f + 1 cores signed its statement"), entry);
+        Add(proofs, own ?? throw new LedgerGapException("fewer than f + 1 cores signed its statement"), entry);
     }
 
-    private void Add(Proof proof, ProvenEntry entry)
+    private void Add(List<(Proof, ProvenEntry)> proofs, Proof proof, ProvenEntry entry)
     {
         // In the page, a proof grows by a third, and an escaped character has up to six bytes.
         var bytes = (2L * Encoding.UTF8.GetByteCount(proof.ToString())) + (6L * entry.Content.Length);
         if (_bytes + bytes > CaseReport.MaxBytes / 2) throw new LedgerGapException("the report has reached its size limit");
         _bytes += bytes;
-        _proofs.Add((proof, entry));
+        proofs.Add((proof, entry));
     }
 
     private async Task TryAsync(string what, Func<Task> prove)

@@ -68,6 +68,17 @@ internal readonly record struct Entity(EntityKind Kind, string Value)
     }
 }
 
+/// <summary>Tells the entities in a key from its other fields.</summary>
+public static class KeyParts
+{
+    /// <summary>Returns whether a field is an address, host or account. Only those join alarms.</summary>
+    public static bool IsEntity(AlarmKeyField field) => Entity.Of(field) is not null;
+
+    /// <summary>Returns the fields that are shown but join no alarms, such as labels and ports.</summary>
+    public static IEnumerable<AlarmKeyField> DetailsOf(IEnumerable<AlarmKeyField> fields) =>
+        fields.Where(field => field.Value.Length > 0 && !IsEntity(field));
+}
+
 /// <summary>An entity as a key names it.</summary>
 /// <param name="Role">What it is in the event.</param>
 /// <param name="Entity">The entity.</param>

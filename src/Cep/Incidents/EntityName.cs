@@ -32,6 +32,14 @@ public readonly record struct EntityName(string Key, string Realm = "")
         return at > 0 && Entity.IsCommon(plain) ? new($"u{name}") : Of('u', plain, realm); // admin@example.org is one account.
     }
 
+    /// <summary>Reads a field of an alarm. The key is empty if the field is no address, host or account.</summary>
+    public static EntityName Of(AlarmKeyField field) => Entity.Of(field)?.Entity.Kind switch
+    {
+        null => None,
+        EntityKind.User => OfUser(field.Value),
+        _ => OfHost(field.Value),
+    };
+
     /// <summary>Returns whether a field names the same host or account as a text, in any spelling.</summary>
     public static bool Names(AlarmKeyField field, string text) => Entity.Of(field)?.Entity.Kind switch
     {

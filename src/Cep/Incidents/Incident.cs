@@ -47,7 +47,7 @@ public sealed record IncidentAlarm(
 /// <param name="Severity">The highest severity of its alarms.</param>
 /// <param name="Risk">How urgent it is, 0 to 100 (<see cref="IncidentRisk"/>).</param>
 /// <param name="Entities">
-/// The addresses, hosts and accounts in the keys of its alarms, those of the most alarms first; at most
+/// The addresses, hosts and accounts of its alarms, and then their other key fields, each with those of the most alarms first; at most
 /// <see cref="Incidents.EntitiesMax"/>.
 /// </param>
 /// <param name="Alarms">The timeline: its alarms by their first event and id.</param>

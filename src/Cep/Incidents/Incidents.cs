@@ -9,8 +9,6 @@ public static class Incidents
     /// <summary>Most entities that an incident names.</summary>
     public const int EntitiesMax = 50;
 
-    private const int NameLengthMax = 40; // Characters, in a title.
-
     /// <summary>How much time may be between two alarms of one entity, in nanoseconds: a day.</summary>
     internal const long Near = 24 * Hour;
 
@@ -51,59 +49,22 @@ public static class Incidents
 
     private static Incident Describe(string id, IReadOnlyList<IncidentAlarm> timeline, EntityTable table, Assets assets)
     {
-        var counts = new Dictionary<AlarmKeyField, int>();
-        foreach (var field in timeline.SelectMany(alarm => alarm.Fields))
-            if (table.Of(field) is not null) counts[field] = counts.GetValueOrDefault(field) + 1;
-        var entities = counts.Select(one => (Field: one.Key, Alarms: one.Value, Named: table.Of(one.Key)!))
+        var counts = timeline.SelectMany(alarm => alarm.Fields).Where(field => field.Value.Length > 0).CountBy(field => field).ToList();
+        var details = counts.Where(one => table.Of(one.Key) is null).OrderByDescending(one => one.Value).Select(one => one.Key);
+        var entities = counts.Where(one => table.Of(one.Key) is not null)
+            .Select(one => (Field: one.Key, Alarms: one.Value, Named: table.Of(one.Key)!))
             .OrderByDescending(one => one.Alarms).ThenByDescending(one => one.Named.Joins).ThenBy(one => one.Named.Role)
             .ThenBy(one => one.Field.Value, StringComparer.Ordinal).ThenBy(one => one.Field.Field, StringComparer.Ordinal)
             .ToList();
         return new(
             id,
-            TitleOf(timeline, [.. entities.Select(one => (one.Named.Role, one.Field.Value))]),
+            IncidentTitle.Of(timeline, [.. entities.Select(one => (one.Named.Role, one.Field.Value))]),
             timeline.Max(alarm => alarm.Severity),
             IncidentRisk.Of(timeline, assets).Sum,
-            [.. entities.Take(EntitiesMax).Select(one => one.Field)],
+            [.. entities.Select(one => one.Field).Concat(details).Take(EntitiesMax)],
             timeline,
             timeline[0].First,
             timeline.Max(alarm => alarm.Last),
             timeline.Aggregate(0L, (sum, alarm) => sum > long.MaxValue - alarm.Count ? long.MaxValue : sum + alarm.Count));
     }
-
-    // Who, where, and the worst that happened; of several equally bad things the latest, because an attack goes on step by step.
-    private static string TitleOf(IReadOnlyList<IncidentAlarm> timeline, IReadOnlyList<(EntityRole Role, string Value)> entities)
-    {
-        var worst = timeline.MaxBy(alarm => (alarm.Severity, alarm.First, alarm.Id))!;
-        var few = timeline[0].Incident is null ? IncidentGroups.SubjectsMax : IncidentLinks.PartnersMax;
-        var hasMany = entities.Count(one => one.Role == EntityRole.Source) > few;
-        var target = entities.Where(one => one.Role >= EntityRole.Destination).Select(one => one.Value).FirstOrDefault();
-        var sources = hasMany ? FloodSources(timeline, worst, target) : 0;
-        // The worst alarm's own names come first. One from another alarm is used only if no other name could take its place.
-        var named = sources > few ? entities : entities.Where(one => worst.Fields.Any(part => part.Value == one.Value)).Concat(
-            entities.GroupBy(one => one.Role).Where(same => !hasMany && same.Distinct().Count() == 1).Select(same => same.First()));
-        var who = named.Where(one => one.Role < EntityRole.Destination).Select(one => one.Value).Take(1);
-        var where = named.Where(one => one.Role >= EntityRole.Destination).Select(one => one.Value).Take(1);
-        var names = sources > few
-            ? string.Join(" against ", where.Select(Short).Prepend(FormattableString.Invariant($"{sources:N0} sources")))
-            : string.Join(" and ", who.Concat(where).Select(Short));
-        var others = timeline.Select(alarm => alarm.Rule).Distinct(StringComparer.Ordinal).Count() - 1;
-        var more = others switch { 0 => "", 1 => " (and another kind of alarm)", _ => $" (and {others} other kinds of alarms)" };
-        return $"{(names.Length > 0 ? names + ": " : "")}{worst.Title}{more}";
-    }
-
-    /// <summary>Counts the sources that attacked a target; 0 if the worst alarm is not such an attack.</summary>
-    private static int FloodSources(IReadOnlyList<IncidentAlarm> timeline, IncidentAlarm worst, string? target)
-    {
-        // A source that got in did not do the same as those that only tried.
-        var alike = timeline.Where(alarm => Attacks(alarm) && (worst.Severity != AlarmSeverity.Critical || alarm.Rule == worst.Rule));
-        return Attacks(worst) ? alike.DistinctBy(alarm => AlarmRoles.SourceOf(alarm.Key)).Count() : 0;
-
-        bool Attacks(IncidentAlarm alarm) => AlarmRoles.SourceOf(alarm.Key) is not null && (AlarmRoles.TargetOf(alarm.Fields) is null
-            || alarm.Fields.Any(part => part.Value.Equals(target, StringComparison.OrdinalIgnoreCase)));
-    }
-
-    // An attacker can choose a name. It must not take the place of what happened.
-    private static string Short(string name) => name.Length <= NameLengthMax
-        ? name
-        : $"{name[..(char.IsHighSurrogate(name[NameLengthMax - 4]) ? NameLengthMax - 4 : NameLengthMax - 3)]}...";
 }

@@ -12,6 +12,8 @@ namespace Massif.Cli;
 /// <summary><c>massif incident</c>: alarms that probably belong to one attack.</summary>
 internal static class IncidentCommand
 {
+    private const int MaxAlarmsWithLines = 12; // With three lines each, about a screen.
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -37,25 +39,35 @@ internal static class IncidentCommand
         var until = PastTime.Option("--until", "List only incidents that began before this time, in the same forms.");
         var all = new Option<bool>("--all") { Description = "Include closed and snoozed incidents." };
         var (severity, about) = (AlarmChoice.SeverityOption(), AlarmChoice.AboutOption());
+        var owner = new Option<string?>("--owner") { Description = "List only incidents assigned to this user.", HelpName = "NAME" };
+        var mine = new Option<bool>("--mine") { Description = "List only incidents assigned to you." };
+        var unassigned = new Option<bool>("--unassigned") { Description = "List only incidents assigned to nobody." };
         var command = new Command(
             "ls",
             "List open incidents, highest risk first. Closed and snoozed incidents are omitted.\n\n" +
             "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
         {
-            domain, timeout, since, until, severity, about, all, json, new TenantOption(allowsAll: true),
+            domain, timeout, since, until, severity, about, owner, mine, unassigned, all, json, new TenantOption(allowsAll: true),
         };
         command.SetAction(async (parse, cancel) =>
         {
             var (from, to) = (parse.GetValue(since) ?? DateTimeOffset.MinValue, parse.GetValue(until) ?? DateTimeOffset.MaxValue);
             if (from >= to) throw Failure.Invalid("--since must be before --until.");
+            if (new Option[] { owner, mine, unassigned }.Count(option => parse.GetResult(option) is { Implicit: false }) > 1)
+                throw Failure.Invalid("Specify only one of --owner, --mine and --unassigned.");
             using var client = await OperatorAccess.ConnectAsync(parse, cancel);
-            var (tenants, errors) = await KnownIncidents.AskChosenAsync(parse, client, mergesFloods: parse.GetValue(about) is null, cancel);
+            var assignee = parse.GetValue(mine) ? OperatorAccess.IdIn(client.Options.Certificate)
+                : parse.GetValue(unassigned) ? IncidentFilter.Nobody
+                : parse.GetValue(owner);
+            var filter = new IncidentFilter { About = parse.GetValue(about), Since = from, Until = to, Owner = assignee };
+            var (tenants, errors) = await KnownIncidents.AskChosenAsync(parse, client, mergesFloods: filter.About is null, cancel);
+            if (assignee is not null && tenants.Exists(known => !known.Work.Answered))
+                throw Failure.NotDone("Without the triage state, incidents cannot be selected by owner.");
+            var now = TimeProvider.System.GetUtcNow();
             var listed = tenants.SelectMany(known => known.Incidents.Select(info => (Info: info, Known: known)))
-                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Info.Incident.Last / 100) >= from)
-                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Info.Incident.First / 100) < to)
                 .Where(one => AlarmChoice.Fits(parse.GetValue(severity), YamlMap.Word(one.Info.Incident.Severity)))
-                .Where(one => parse.GetValue(about)?.Holds(one.Info.Incident) != false)
-                .OrderByDescending(one => one.Info.Incident.Risk)
+                .Where(one => filter.Holds(one.Info))
+                .OrderBy(one => IncidentFilter.RankOf(one.Info.Incident, now))
                 .ToList();
             var shown = listed.FindAll(one => parse.GetValue(all) || one.Info.NeedsWork);
             if (parse.GetValue(json)) shown.ForEach(one => IncidentView.PrintJson(parse, [one.Info], one.Known));
@@ -68,10 +80,17 @@ internal static class IncidentCommand
                     $"Closed or snoozed incidents that are not listed: {listed.Count - shown.Count}. List them: --all"));
             }
 
+            if (shown.Count(one => IncidentFilter.IsInFuture(one.Info.Incident, now)) is > 0 and var future)
+            {
+                await parse.InvocationConfiguration.Error.WriteLineAsync(string.Create(
+                    CultureInfo.InvariantCulture, $"Incidents that a wrong clock has dated in the future: {future}. See: massif check"));
+            }
+
             if (errors.Count > 0) throw Failure.NotDone(errors);
         });
         return command.WithExamples(
             "massif incident ls --since 24h --severity high critical",
+            "massif incident ls --mine --about web-1",
             "massif incident ls --json | jq 'select(.risk >= 60) | .title'");
     }
 
@@ -81,8 +100,8 @@ internal static class IncidentCommand
         var id = IncidentIds.One();
         var command = new Command(
             "show",
-            "Show an incident in detail. Prints the entities involved, the alarms in order of their start time, the owner, notes, " +
-            "actions, attachments, blocks and kept records, and suggested next steps.\n\n" +
+            "Show an incident in detail. Prints who is involved, what happened with the log lines that show it, the owner, notes, " +
+            "actions, attachments, blocks and kept records, and what to do next.\n\n" +
             "Exit status:\n0: Success.\n1: The incident does not exist, or fewer than f + 1 replicas responded.")
         {
             id, domain, timeout, json,
@@ -93,8 +112,10 @@ internal static class IncidentCommand
             var found = await KnownIncidents.AskAsync(parse, client, cancel);
             var whole = await found.ReadCaseAsync(parse.GetValue(id)!, cancel);
             whole.Warnings.ToList().ForEach(parse.InvocationConfiguration.Error.WriteLine);
-            if (parse.GetValue(json)) IncidentView.PrintJson(parse, [whole.Info], found, whole);
-            else IncidentView.Print(parse, whole, found);
+            var chosen = AlarmLines.Choose(whole.Info.Incident.Alarms, MaxAlarmsWithLines);
+            var lines = await AlarmLines.ReadAsync(chosen, client.GetAlarmAsync, cancel);
+            if (parse.GetValue(json)) IncidentView.PrintJson(parse, [whole.Info], found, whole, lines);
+            else IncidentView.Print(parse, whole, found, lines);
         });
         return command.WithExamples(
             "massif incident show $(massif incident ls --json | jq -r .id | head -n 1)  # show the incident with the highest risk");

@@ -44,7 +44,7 @@ internal static partial class IncidentView
     }
 
     /// <summary>Prints all of one incident.</summary>
-    public static void Print(ParseResult parse, IncidentCase whole, KnownIncidents known)
+    public static void Print(ParseResult parse, IncidentCase whole, KnownIncidents known, IReadOnlyDictionary<string, AlarmLines> lines)
     {
         var (incident, state, assignees) = whole.Info;
         var output = parse.InvocationConfiguration.Output;
@@ -63,9 +63,10 @@ internal static partial class IncidentView
         foreach (var entity in incident.Entities)
         {
             var asset = known.Assets.Find(entity) is { } one ? $"  ({Describe(one)})" : "";
-            output.WriteLine($"  {entity.Field}={Output.Printable(entity.Value)}{asset}");
+            output.WriteLine($"  {Output.Printable($"{entity.Field}={entity.Value}")}{asset}");
         }
 
+        PrintStory(output, incident, lines);
         output.WriteLine("alarms:");
         var now = TimeProvider.System.GetUtcNow();
         var table = new TextTable("FIRST", "LAST", "SEVERITY", "STATE", "RULE", "KEY", "COUNT", "ID");
@@ -106,7 +107,12 @@ internal static partial class IncidentView
     }
 
     /// <summary>Prints one JSON object per line. A single incident can have its case.</summary>
-    public static void PrintJson(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, KnownIncidents known, IncidentCase? whole = null)
+    public static void PrintJson(
+        ParseResult parse,
+        IReadOnlyList<IncidentInfo> incidents,
+        KnownIncidents known,
+        IncidentCase? whole = null,
+        IReadOnlyDictionary<string, AlarmLines>? lines = null)
     {
         var assets = known.Assets;
         foreach (var (incident, state, assignees) in incidents)
@@ -125,7 +131,7 @@ internal static partial class IncidentView
                 count = incident.Count,
                 techniques = incident.Alarms.SelectMany(alarm => alarm.Techniques).Distinct().Order(StringComparer.Ordinal),
                 entities = incident.Entities.Select(entity => Describe(entity, assets.Find(entity))),
-                alarms = incident.Alarms.Select(alarm => Describe(alarm, known.Work)),
+                alarms = incident.Alarms.Select(alarm => Describe(alarm, known.Work, lines?.GetValueOrDefault(alarm.Id))),
                 links = whole is null ? null : incident.Links().Select(Describe),
                 owner = whole?.File.Owner,
                 notes = whole?.Actions().Where(one => one.Text is not null)
@@ -139,6 +145,20 @@ internal static partial class IncidentView
                 warnings = whole?.Warnings,
             });
         }
+    }
+
+    private static void PrintStory(TextWriter output, Incident incident, IReadOnlyDictionary<string, AlarmLines> lines)
+    {
+        output.WriteLine("what happened:");
+        foreach (var alarm in incident.Alarms.Where(alarm => lines.ContainsKey(alarm.Id)))
+        {
+            var about = string.Join(' ', alarm.Fields.Select(field => $"{field.Field}={field.Value}"));
+            output.WriteLine($"  {Time(alarm.First)[..19]}Z {Word(alarm.Severity)}: {Output.Printable($"{alarm.Title}  {about}")}");
+            foreach (var line in lines[alarm.Id].Lines) output.WriteLine($"    | {Output.Printable(line.Text)}");
+            if (lines[alarm.Id].Note is { } note) output.WriteLine($"    {Output.Printable(note)}");
+        }
+
+        if (incident.Alarms.Count > lines.Count) output.WriteLine($"  and {Text(incident.Alarms.Count - lines.Count)} more, listed below");
     }
 
     private static object Describe(CommandRecord one, string detail) =>
@@ -157,7 +177,7 @@ internal static partial class IncidentView
         owner = asset is { Owner.Length: > 0 } ? asset.Owner : null,
     };
 
-    private static object Describe(IncidentAlarm alarm, AlarmWork work) => new
+    private static object Describe(IncidentAlarm alarm, AlarmWork work, AlarmLines? lines) => new
     {
         id = alarm.Id,
         rule = alarm.Rule,
@@ -169,6 +189,8 @@ internal static partial class IncidentView
         count = alarm.Count,
         target = alarm.Target is var (name, value) ? new { field = name, value } : null,
         verdict = work.Triage.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,
+        lines = lines?.Lines.Select(line => new { id = line.Id, time = line.Time, text = line.Text }),
+        lines_note = lines?.Note,
     };
 
     private static IEnumerable<string> Next(IncidentInfo info, string tenant)
@@ -179,8 +201,10 @@ internal static partial class IncidentView
         var option = tenant == DomainTenant.DefaultName ? "" : $" --tenant {tenant}";
         yield return $"massif alarm show {DomainTenant.Qualify(tenant, worst.Id[..8])}  # the events of the worst alarm";
         // Values come from attackers, and people copy these lines into a shell.
-        if (incident.Entities.FirstOrDefault(one => Harmless().IsMatch(one.Value)) is { Value.Length: > 0 } entity)
-            yield return $"massif search '{entity.Field} == \"{entity.Value}\"' --since {Time(incident.First)[..19]}Z{option}";
+        var subjects = worst.Key.Any(KeyParts.IsEntity) ? incident.Entities : worst.Key.Concat(incident.Entities);
+        var query = subjects.Where(one => Harmless().IsMatch(one.Field) && Harmless().IsMatch(one.Value))
+            .Select(one => $"{one.Field} == \"{one.Value}\"").FirstOrDefault(text => EventFilter.TryParseSearch(text, out _, out _));
+        if (query is not null) yield return $"massif search '{query}' --since {Time(incident.First)[..19]}Z{option}";
         if (info.State == AlarmState.Open) yield return $"massif incident ack {id}";
         yield return info.State == AlarmState.Closed
             ? $"massif incident reopen {id}"

@@ -44,16 +44,25 @@ internal static class VerifyCommand
             try
             {
                 var isReport = false;
+                List<Proof> lines = [];
                 var (proofs, gaps, signer) = Read("proof", parse.GetValue(proof)!, text =>
                 {
                     isReport = text.StartsWith('<');
+                    if (isReport) lines = CaseReport.OpenLines(text);
                     if (isReport) return CaseReport.Open(text);
                     if (text.Length > Proof.BytesMax) throw new FormatException(Invariant($"it exceeds {Proof.BytesMax} bytes"));
                     return ([Proof.Parse(text)], [], null);
                 }, CaseReport.MaxBytes);
+                Policy PolicyOf(Proof read) =>
+                    ReadPolicy(parse.GetValue(policy)!, parse.GetValue(chain), read.CheckSignatures)(read.Checkpoint);
+
+                // Only the cores sign a log line. A policy that asks for more must not reject every report for that.
+                var uncovered = lines.RemoveAll(line => NeedsCosigners(() => ProofVerifier.Verify(line, PolicyOf(line))));
+                if (uncovered > 0) LedgerOutput.Say(parse, Invariant($"WARNING: log lines that only the exporter states: {uncovered}."));
+                proofs.AddRange(lines);
                 var verified = proofs.ConvertAll(read =>
                 {
-                    var trusted = ReadPolicy(parse.GetValue(policy)!, parse.GetValue(chain), read.CheckSignatures)(read.Checkpoint);
+                    var trusted = PolicyOf(read);
                     var entry = ProofVerifier.Verify(read, trusted);
                     return (read, entry, trusted, EdgeSignature.Check(entry, parse.GetValue(edgeKey)));
                 });
@@ -108,6 +117,19 @@ internal static class VerifyCommand
         catch (Exception error) when (error is FormatException or IOException or UnauthorizedAccessException)
         {
             throw new FormatException($"the {what} {path} cannot be read: {error.Message}", error);
+        }
+    }
+
+    private static bool NeedsCosigners(Action verify)
+    {
+        try
+        {
+            verify();
+            return false;
+        }
+        catch (FormatException error) when (error.Message.Contains(EventStatement.NotCosigned, StringComparison.Ordinal))
+        {
+            return true;
         }
     }
 

@@ -150,7 +150,8 @@ internal static class OperatorAccess
         using (key) return ServiceCertificate.Renew(domain, issued, key, TimeProvider.System.GetUtcNow()) ?? issued;
     }
 
-    private static string IdIn(X509Certificate2 certificate) => DomainTrust.NameOf(certificate)?.Split('/')[^1] ?? "operator";
+    /// <summary>Returns the ID of the operator whose certificate it is.</summary>
+    public static string IdIn(X509Certificate2 certificate) => DomainTrust.NameOf(certificate)?.Split('/')[^1] ?? "operator";
 
     private static X509Certificate2? Read(string file, Func<string, X509Certificate2> read, List<ConfigError> errors)
     {

@@ -9,6 +9,9 @@ namespace Massif.Client;
 /// <param name="Error">Why there is no alarm; null if there is one.</param>
 public sealed record AlarmDetail(AlarmInfo? Alarm, IReadOnlyList<string> Events, IReadOnlyList<string> Missing, string? Error)
 {
+    /// <summary>The error if f+1 replicas do not have the alarm.</summary>
+    public const string Absent = "no such alarm";
+
     /// <summary>Gets the replicas that report the alarm, byte for byte the same.</summary>
     public IReadOnlyList<string> Agreeing { get; init; } = [];
 
@@ -64,7 +67,7 @@ public static class AlarmClient
         {
             var absent = answers.Count(answer => answer.Absent);
             return new(null, [], [], absent >= client.Options.OneCorrect
-                ? "no such alarm"
+                ? AlarmDetail.Absent
                 : $"{client.Options.TooFew()} report it identically");
         }
 

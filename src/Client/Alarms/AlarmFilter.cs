@@ -37,10 +37,11 @@ public sealed class AlarmFilter
         return Holds(alarm.Rule, alarm.Title, alarm.Target is { } target && MatchesTargets ? [.. key, target] : [.. key], links);
     }
 
-    /// <summary>Returns whether an alarm of an incident is about it. A name always matches targets.</summary>
+    /// <summary>Returns whether the title or an alarm of an incident is about it. A name always matches targets.</summary>
     public bool Holds(Incident incident)
     {
         ArgumentNullException.ThrowIfNull(incident);
+        if (_network is null && incident.Title.Contains(_about, StringComparison.OrdinalIgnoreCase)) return true;
         return incident.Alarms.Any(alarm => Holds(alarm.Rule, alarm.Title, _network is null ? alarm.Fields : alarm.Key, alarm.Links));
     }
 

@@ -21,6 +21,12 @@ public sealed partial record CaseReport(
     /// <summary>The size of the largest file.</summary>
     public const int MaxBytes = 64 * 1024 * 1024;
 
+    /// <summary>Gets the triggering lines of alarms, by their IDs.</summary>
+    public IReadOnlyDictionary<string, AlarmLines> Lines { get; init; } = new Dictionary<string, AlarmLines>();
+
+    /// <summary>Gets the proofs of those lines, except the ones that are in <see cref="Proofs"/> because they are attached.</summary>
+    public IReadOnlyList<(Proof Proof, ProvenEntry Entry)> LineProofs { get; init; } = [];
+
     /// <summary>Returns the SHA-256 of a page, whatever its line endings.</summary>
     public static string HashOf(string page) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(page.ReplaceLineEndings("\n").Trim())));
@@ -49,10 +55,18 @@ public sealed partial record CaseReport(
                 : throw new FormatException("the report is not the one that was signed");
     }
 
+    /// <summary>Returns the proofs of the triggering lines in a file that <see cref="Open"/> has accepted.</summary>
+    /// <exception cref="FormatException">One is malformed.</exception>
+    public static List<Proof> OpenLines(string file) =>
+        [.. LineLink().Matches(file).Select(link => Decode(WebUtility.HtmlDecode(link.Groups[1].Value)))];
+
     private static Proof Decode(string text) => Proof.Parse(Encoding.UTF8.GetString(Convert.FromBase64String(text)));
 
     [GeneratedRegex("""\.tlog-proof" href="data:text/plain;base64,([^"]*)""")]
     private static partial Regex ProofLink();
+
+    [GeneratedRegex("""<a class="line" href="data:text/plain;base64,([^"]*)""")]
+    private static partial Regex LineLink();
 
     [GeneratedRegex("""<li class="gap">([^<]*)""")]
     private static partial Regex Gap();

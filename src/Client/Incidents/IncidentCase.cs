@@ -79,7 +79,8 @@ public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
             .. Attachments.Select(one => ("Attachments", $"{one.Item}", one.Message)),
             .. Blocks.Select(one => ("Blocks", $"{Order(one.Command)}: {one.State}", (string?)null)),
             .. Records.Select(one => ("Kept records", $"{one.Id}: {YamlMap.Word(one.State)}, until {time(one.Until)}", (string?)null)),
-            .. Info.Incident.Links().Select(one => ("Links", $"{one.Name} = {one.Address} ({one.Source}{Period(one)})", (string?)null)),
+            .. JoiningLinks.Of(Info.Incident)
+                .Select(one => ("Links", $"{one.Name} = {one.Address} ({one.Source}{Period(one)})", (string?)null)),
             .. Evicted.Select(one => ("Evicted alarms", $"{one.Id}: {one.Title}, {string.Join(' ', one.Key.Values)}", (string?)null)),
         ];
         return items.ToLookup(one => one.Title, one => (one.Line, one.Text));

@@ -10,6 +10,9 @@ namespace Massif.Ledger;
 /// </remarks>
 public static class EventStatement
 {
+    /// <summary>The end of the error for a policy that asks for more than the cores' signatures.</summary>
+    public const string NotCosigned = "Holders and witnesses cover an event's content only in a proof that was made with --form batch";
+
     /// <summary>Replaces the batch in the proof of a sealed event with an unsigned statement.</summary>
     /// <remarks>The salt goes too, because it would confirm guesses about the batch's other events.</remarks>
     public static ProofData Of(ProofData data, ReadOnlyMemory<byte> json) => data with { Salt = default, Body = json, Statement = [] };
@@ -27,7 +30,7 @@ public static class EventStatement
         if (data.Sealed is null || !data.Salt.IsEmpty || signatures.Count < lines.Count) return "the event's statement is malformed";
         var error = policy.Check("event's statement", origin, TextOf(origin, data), signatures);
         return error?.Contains("cosignature", StringComparison.Ordinal) == true
-            ? $"{error}. Holders and witnesses cover an event's content only in a proof that was made with --form batch"
+            ? $"{error}. {NotCosigned}"
             : error;
     }
 

@@ -73,6 +73,9 @@ internal static class MessageJson
         if (alarm.Description is { Length: > 0 } description) json.WriteString("description", description);
         if (alarm.Author is { } author) json.WriteString("author", author);
         json.WriteString("severity", YamlMap.Word(alarm.Severity));
+        json.WriteStartObject("key");
+        foreach (var (field, value) in alarm.Key.DistinctBy(one => one.Field)) json.WriteString(field, value);
+        json.WriteEndObject();
         json.WriteString("first", Rfc3339.ToString(alarm.First));
         json.WriteString("last", Rfc3339.ToString(alarm.Last));
         json.WriteNumber("count", alarm.Count);

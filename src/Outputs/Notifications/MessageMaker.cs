@@ -17,7 +17,7 @@ internal sealed class MessageMaker(string output, Uri? console)
     private const int ListedMax = 20; // Incidents in a summary.
     private const int AlarmsListedMax = 10; // Of one incident.
     private const int DescriptionsListedMax = 5; // Of one incident, those of the most severe alarms.
-    private const int EntitiesListedMax = 5; // In one line.
+    private const int EntitiesListedMax = RuleDefinition.KeyFieldsMax; // In one line, so that one alarm's key is whole.
     private const int TitleMax = 300; // Characters; a subject has less.
 
     /// <summary>Returns the message about an incident.</summary>
@@ -34,15 +34,17 @@ internal sealed class MessageMaker(string output, Uri? console)
         if (news == IncidentNews.IsMoreSevere) text.Append("Update: the severity of this incident has increased.\n");
         if (news == IncidentNews.GoesOn) text.Append("Update: this incident was closed, but the attack continues.\n");
         text.Append('\n');
-        AddEntities(text, "Who", incident, isTarget: false);
-        AddEntities(text, "Where", incident, isTarget: true);
+        var entities = incident.Entities.Where(KeyParts.IsEntity).ToLookup(entity => IsTarget(entity.Field));
+        AddFields(text, "Who", entities[false]);
+        AddFields(text, "Where", entities[true]);
+        AddFields(text, "Key", KeyParts.DetailsOf(incident.Entities));
         if (edges.Count > 0) Add(text, "Seen by", Listed([.. edges]));
         Add(text, "Since", $"{TimeOf(incident.First)}, last seen {TimeOf(incident.Last)}");
         Add(text, "Count", $"{Count(incident.Alarms.Count, "alarm")} so far"); // Alarms share events, so their counts do not add up.
         text.Append("\nWhat happened:\n");
         foreach (var alarm in incident.Worst(AlarmsListedMax))
         {
-            var title = SafeText.Of(alarm.Title, TitleMax);
+            var title = SafeText.Of(alarm.Title, TitleMax) + (incident.Alarms.Count > 1 ? DetailsOf(alarm) : "");
             var credit = SafeText.CreditOf(alarm);
             text.Append(CultureInfo.InvariantCulture, $"  {TimeOf(alarm.First)}  {title}, {Times(alarm.Count)}{credit}\n");
         }
@@ -104,7 +106,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         var text = new StringBuilder($"{subject}\n\nThese violations are no longer predicted:\n");
         foreach (var alarm in alarms.Take(ListedMax))
         {
-            var key = Listed([.. alarm.Key.Select(one => $"{SafeText.Of(one.Value)} ({one.Field})")]);
+            var key = Listed([.. alarm.Key.Select(SafeText.Of)]);
             text.Append(CultureInfo.InvariantCulture, $"  {SafeText.Of(alarm.Title, TitleMax)}: {key}{SafeText.CreditOf(alarm)}\n");
             text.Append(CultureInfo.InvariantCulture, $"    massif alarm show {alarm.Id}\n");
         }
@@ -174,14 +176,17 @@ internal sealed class MessageMaker(string output, Uri? console)
         }
     }
 
-    private static void AddEntities(StringBuilder text, string name, Incident incident, bool isTarget)
+    private static void AddFields(StringBuilder text, string name, IEnumerable<AlarmKeyField> fields)
     {
-        var entities = incident.Entities.Where(entity => IsTarget(entity.Field) == isTarget).ToList();
-        if (entities.Count == 0) return;
-        Add(text, name, Listed([.. entities.Select(one => $"{SafeText.Of(one.Value)} ({one.Field})")]));
+        if (fields.Select(SafeText.Of).ToList() is [_, ..] names) Add(text, name, Listed(names));
     }
 
-    private static string Listed(IReadOnlyList<string> names)
+    /// <summary>Returns what tells an alarm from others about the same entities.</summary>
+    private static string DetailsOf(IncidentAlarm alarm) => KeyParts.DetailsOf(alarm.Key).ToList() is [_, ..] details
+        ? $" ({SafeText.Of(string.Join(", ", details.Select(IncidentTitle.DetailOf)), TitleMax)})"
+        : "";
+
+    private static string Listed(List<string> names)
     {
         var more = names.Count - EntitiesListedMax;
         return string.Join(", ", names.Take(EntitiesListedMax)) + (more > 0 ? $" and {more} more" : "");

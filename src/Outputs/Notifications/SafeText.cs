@@ -26,6 +26,9 @@ internal static partial class SafeText
         return Cut(shown.Replace("](", "] (", StringComparison.Ordinal), lengthMax);
     }
 
+    /// <summary>Returns a value, followed by the name of its field. That is from a signed rule, so its dots stay.</summary>
+    public static string Of(AlarmKeyField field) => $"{Of(field.Value)} ({EventText.Printable(field.Field)})";
+
     /// <summary>Returns the end of a line that names the author of an alarm's rule; empty if there is none.</summary>
     public static string CreditOf(IncidentAlarm alarm) =>
         Formats.Descriptions.CreditOf(Of(alarm.Author ?? "", RuleDefinition.MaxAuthorLength));

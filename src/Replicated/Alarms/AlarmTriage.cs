@@ -169,11 +169,14 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     }
 
     /// <summary>Closes the alarm of a withdrawn prediction at an agreed time, in nanoseconds since 1970 UTC.</summary>
-    internal void Withdraw(AlarmId alarm, long time)
+    internal void Withdraw(AlarmId alarm, long time) => Close(alarm, time, WithdrawnCause);
+
+    /// <summary>Closes an alarm without a decision, at an agreed time and with the code of a cause.</summary>
+    internal void Close(AlarmId alarm, long time, string cause)
     {
         _now = TimeOf(time); // The snapshot of an empty state has no time.
         var before = Find(alarm.ToString()) ?? new(alarm.ToString(), 0);
-        var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.closed"), Cause = Change.Of(WithdrawnCause) };
+        var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.closed"), Cause = Change.Of(cause) };
         Keep(before with { State = AlarmState.Closed, SnoozedUntil = null }, note);
     }
 

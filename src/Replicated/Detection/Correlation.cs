@@ -225,6 +225,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     {
         _inTime.ResetTime();
         _engine.ForgetFuture(this);
+        if (_domain.Has(Feature.RedatedAlarms)) FutureAlarms.Reset(_triage, Incidents, reset);
     }
 
     /// <inheritdoc />

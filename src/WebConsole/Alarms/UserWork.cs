@@ -20,6 +20,9 @@ internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, Cur
     /// <summary>Gets whether the visitor may work with alarms.</summary>
     public bool MayWork => user.MayDecide(DecisionKind.Alarms);
 
+    /// <summary>Gets the name under which alarms are assigned to the visitor; empty for a console without a key.</summary>
+    public string Me => user.Name ?? user.Signer;
+
     /// <summary>Gets whether the domain records verdicts.</summary>
     public bool HasVerdicts => context.Domain?.Has(Feature.Triage) is true;
 

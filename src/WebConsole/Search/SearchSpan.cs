@@ -49,6 +49,14 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
         return from < to ? new(from, to) : new(Before(to, length), to);
     }
 
+    /// <summary>Reads the URL parameters of a list, whose range has no start or end unless they give one.</summary>
+    internal static (DateTimeOffset Since, DateTimeOffset Until) ReadOpen(string? since, string? until, string? range, DateTimeOffset now)
+    {
+        var span = Read(since, until, range ?? "24h", now);
+        var isOpen = string.IsNullOrEmpty(since) && range is null && ErrorIn(null, until, null, now) is null;
+        return (isOpen ? DateTimeOffset.MinValue : span.Since, string.IsNullOrEmpty(until) ? DateTimeOffset.MaxValue : span.Until);
+    }
+
     /// <summary>Returns why the URL parameters are not a time range; null if they are valid.</summary>
     public static string? ErrorIn(string? since, string? until, string? range, DateTimeOffset now)
     {

@@ -47,6 +47,7 @@ internal static class Text
     /// <summary>Returns how long ago something was.</summary>
     public static string Ago(DateTimeOffset time, DateTimeOffset now) => (now - time) switch
     {
+        { TotalHours: < -1 } => "in the future",
         { TotalSeconds: < 60 } => "just now",
         { TotalMinutes: < 60 } age => string.Create(CultureInfo.InvariantCulture, $"{(int)age.TotalMinutes} min ago"),
         { TotalHours: < 48 } age => string.Create(CultureInfo.InvariantCulture, $"{(int)age.TotalHours} h ago"),

@@ -25,11 +25,11 @@ public sealed class IncidentTests
 
         Assert.Equal(attack, incident.Alarms);
         Assert.Equal(attack[0].Id, incident.Id);
-        Assert.Equal("203.0.113.9 and web-1: login-after-guessing happened (and 3 other kinds of alarms)", incident.Title);
+        Assert.Equal("203.0.113.9, alice and web-1: login-after-guessing happened (and 3 other kinds of alarms)", incident.Title);
         Assert.Equal(AlarmSeverity.Critical, incident.Severity);
         Assert.Equal(60 + 12 + 6 + 5, incident.Risk);
         Assert.Equal(
-            ["source.ip=203.0.113.9", "user.name=alice", "destination.user.name=alice", "host.name=web-1"],
+            ["source.ip=203.0.113.9", "user.name=alice", "destination.user.name=alice", "host.name=web-1", "group.name=sudo"],
             incident.Entities.Select(one => $"{one.Field}={one.Value}"));
         Assert.Equal((Start, Start + (4 * Hour) + Minute, 40), (incident.First, incident.Last, incident.Count));
     }
@@ -45,6 +45,17 @@ public sealed class IncidentTests
             Alarm("guessing", Minute, "source.ip=203.0.113.9 host.name=db-1"),
             Alarm("login", AlarmSeverity.Critical, Hour, key)));
         Assert.Equal($"{names}: login happened (and another kind of alarm)", incident.Title);
+    }
+
+    [Theory]
+    [InlineData("labels.user=ann", "user=ann on vm")]
+    [InlineData("source.ip=192.0.2.1 destination.port=22", "192.0.2.1 and vm (port=22)")]
+    public void Every_key_field_is_in_the_title_and_the_entities(string key, string names)
+    {
+        var alarm = Alarm("one", 0, key) with { Target = new("host.name", "vm") };
+        var incident = Assert.Single(Join(alarm));
+        Assert.Equal($"{names}: one happened", incident.Title);
+        Assert.Empty(alarm.Key.Except(incident.Entities));
     }
 
     [Fact]

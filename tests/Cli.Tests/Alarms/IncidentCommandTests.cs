@@ -68,6 +68,12 @@ public sealed class IncidentCommandTests : OperatorCommands
         Assert.Equal(0, (await DoAsync("alarm", "close", first, "--yes")).Code);
         Assert.Equal((0, $"alarm {second} acknowledged\n", ""), await DoAsync("incident", "ack", first[..8]));
         Assert.Contains("  acknowledged  operator  ", (await DoAsync("incident", "ls")).Output, StringComparison.Ordinal);
+        Assert.Equal(first, await OnlyAsync("--mine"));
+        Assert.Equal(first, await OnlyAsync("--owner", "operator"));
+        Assert.NotEqual(first, await OnlyAsync("--unassigned"));
+
+        async Task<string?> OnlyAsync(params string[] filter) =>
+            JsonElement.Parse((await DoAsync(["incident", "ls", "--json", .. filter])).Output).GetProperty("id").GetString();
     }
 
     [Fact]

@@ -37,7 +37,8 @@ public sealed class CaseReportTests
         await RunAsync(0, "incident", "attach", ids[1], "--event", seen, "--search", "bystander2");
         Assert.Matches("Kept 2 alarms and 4 events", await RunAsync(0, "incident", "keep", ids[0]));
         Assert.Matches(
-            @"(?s)ann commented.*\| =1\+1 <script>[^\e]*\| next:\n.*attachments:.*bystander1.*kept records:",
+            @"(?s)what happened:.*\| db-1 sshd: Failed password.*"
+            + @"ann commented.*\| =1\+1 <script>[^\e]*\| next:\n.*attachments:.*bystander1.*kept records:",
             await RunAsync(0, "incident", "show", ids[0]));
         var shown = await JsonAsync("incident", "show", ids[1]);
         Assert.Equal(Note, shown.GetProperty("notes").EnumerateArray().Single().GetProperty("text").GetString());
@@ -45,8 +46,9 @@ public sealed class CaseReportTests
         await RunAsync(0, "incident", "report", ids[0], "--out", it.At("report.html"));
         await RunAsync(0, "ledger", "policy", "--out", it.At("policy"));
         var html = await File.ReadAllTextAsync(it.At("report.html"));
+        Assert.Contains("db-1 sshd: Failed password for u1 from 198.51.100.1", html, StringComparison.Ordinal);
         Assert.DoesNotMatch(@"<script|\e", html);
-        Assert.Matches("^0 Valid proofs: 8. The report is unchanged since ann", await VerifyAsync(html.ReplaceLineEndings("\r\n")));
+        Assert.Matches("^0 Valid proofs: 10. The report is unchanged since ann", await VerifyAsync(html.ReplaceLineEndings("\r\n")));
         var forged = html.Replace("ann commented", "bob commented", StringComparison.Ordinal);
         Assert.Matches("^1 .*was changed", await VerifyAsync(forged));
         var page = forged[..forged.LastIndexOf("<!--", StringComparison.Ordinal)];

@@ -16,6 +16,24 @@ public sealed class MessageMakerTests
         Assert.Contains("\nCount:     2 alarms so far\n", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ann", "ann")]
+    [InlineData("@channel [x](http://a.example)", "[@]channel [x] (http[://]a[.]example)")]
+    public void A_label_in_the_key_is_in_the_subject_the_text_and_the_JSON(string user, string shown)
+    {
+        var alarm = Messages.AlarmOf("one", AlarmSeverity.High, "") with
+        {
+            Key = [new("labels.user", user)],
+            Target = new("host.name", "vm"),
+        };
+        var message = new MessageMaker("night", null).Of(Incidents.Join([alarm], Assets.None)[0], [], IncidentNews.IsNew, 0, null);
+        Assert.Equal($"HIGH: user={shown} on vm: Login after many failures", message.Subject);
+        Assert.Contains($"\nKey:       {shown} (labels.user)\n", message.Text, StringComparison.Ordinal);
+        var incident = System.Text.Json.JsonElement.Parse(message.Json.Span).GetProperty("incidents")[0];
+        Assert.Equal(user, incident.GetProperty("alarms")[0].GetProperty("key").GetProperty("labels.user").GetString());
+        Assert.Equal(user, incident.GetProperty("entities")[1].GetProperty("value").GetString());
+    }
+
     [Fact]
     public void An_alarm_is_listed_with_the_author_of_its_rule()
     {

@@ -22,6 +22,14 @@ public sealed class GroupingTests
     }
 
     [Fact]
+    public void A_key_that_is_no_entity_joins_nothing()
+    {
+        var rig = new IncidentRig(Lines.Rules.Replace("key: [source.ip]", "key: [source.ip, source.port]", StringComparison.Ordinal));
+        rig.Send(Guess(Intruder), Guess("198.51.100.1", "db-1"));
+        Assert.Equal("AB", rig.Groups);
+    }
+
+    [Fact]
     public void An_alarm_that_continues_ties_a_few_more_hosts()
     {
         _rig.Send(Many(4, _ => BreakIn(Intruder))); // The next revisions are made after their batch.

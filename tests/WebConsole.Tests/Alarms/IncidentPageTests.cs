@@ -21,7 +21,8 @@ public sealed class IncidentPageTests()
 
         await page.Locator("tr:has(td:text-is('3')) a").ClickAsync();
         await Expect(page.Locator(".timeline li")).ToHaveCountAsync(3);
-        await page.GetByText("Look for a login.").WaitForAsync();
+        await Expect(page.Locator(".timeline samp").First).ToBeInViewportAsync();
+        await Expect(page.GetByText("Look for a login.")).ToBeInViewportAsync();
         await page.GetByLabel("Comment").FillAsync("a broken script");
         await ann.CheckBothAsync("an incident");
         await ann.Page.GetByLabel("Verdict").SelectOptionAsync("Benign");
@@ -41,6 +42,25 @@ public sealed class IncidentPageTests()
         await Expect(page.GetByText("192.0.2.1")).ToHaveCountAsync(0);
         await page.GetByText("Closed", new() { Exact = true }).ClickAsync();
         await page.GetByText("192.0.2.1").First.WaitForAsync();
+    }
+
+    [ToolFact("chromium")]
+    public async Task Incidents_are_filtered_by_time_owner_and_text()
+    {
+        await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/incidents?range=30m");
+        var (page, titles) = (ann.Page, ann.Page.Locator(".incidents .title"));
+        await Expect(titles).ToHaveTextAsync(["192.0.2.2: Failed logins"]);
+        await titles.ClickAsync();
+        await Button(ann, "Acknowledge all").ClickAsync();
+        await page.GetByText("Assigned to ann").WaitForAsync();
+        await page.Locator(".crumb a").ClickAsync();
+        await page.GetByText("Assigned to me").ClickAsync();
+        await Expect(titles).ToHaveTextAsync(["192.0.2.2: Failed logins"]);
+        await page.GetByRole(AriaRole.Link, new() { Name = "Unassigned" }).ClickAsync();
+        await Expect(titles).ToHaveTextAsync(["192.0.2.1: Failed logins"]);
+        await page.GetByLabel("Filter").FillAsync("192.0.2.2");
+        await page.Keyboard.PressAsync("Enter");
+        await page.GetByText("No matching incidents").WaitForAsync();
     }
 
     [ToolFact("chromium")]

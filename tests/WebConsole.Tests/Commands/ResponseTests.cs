@@ -88,7 +88,7 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         await TestTeam.EnterPasswordAsync(open.Page, "vera"); // A change of channels ends the session.
         await open.Page.GetByText("requires access to all channels").WaitForAsync();
         await open.Page.GotoAsync(await IncidentPathAsync());
-        await open.Page.GetByText("Rules and recommended actions").WaitForAsync();
+        await open.Page.GetByText("What to do next").WaitForAsync();
         await Expect(open.Page.Locator(".response")).ToHaveCountAsync(0);
     }
 

@@ -54,10 +54,7 @@ internal sealed record AlarmQuery(
         AlarmIndex alarms, Func<string, AlarmState> stateOf, DateTimeOffset now)
     {
         var about = string.IsNullOrWhiteSpace(About) ? null : new AlarmFilter(About) { MatchesTargets = true, FollowsAddresses = true };
-        var span = SearchSpan.Read(Since, Until, Range ?? "24h", now);
-        var isOpen = string.IsNullOrEmpty(Since) && Range is null && SearchSpan.ErrorIn(null, Until, null, now) is null;
-        var since = isOpen ? DateTimeOffset.MinValue : span.Since;
-        var until = string.IsNullOrEmpty(Until) ? DateTimeOffset.MaxValue : span.Until;
+        var (since, until) = SearchSpan.ReadOpen(Since, Until, Range, now);
         var found = alarms.Entries().Where(one => one.Last >= since && one.Last < until
             && (Rule is null || Rule == one.Rule)
             && (Source is null || Source == AlarmGroup.NameOf(one.Source))
