@@ -2850,6 +2850,60 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/reports:
+    get:
+      operationId: getReports
+      summary: List the scheduled reports
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReportsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/reports/outputs:
+    get:
+      operationId: getReportOutputs
+      summary: List the mail outputs, and whether they can send reports
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReportOutputsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/reports/due:
+    get:
+      operationId: getDueReports
+      summary: List the reports that the calling gateway must send
+      description: The list is empty for any other client.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DueReportsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/policy:
     get:
       operationId: getPolicy
@@ -5177,6 +5231,44 @@ components:
         path_style:
           type: boolean
           description: Whether the bucket is part of the path. Absent if it is so with a custom endpoint.
+    DueReport:
+      type: object
+      description: One period of a scheduled report.
+      required: [id, tenant, definition, since, until, skipped]
+      properties:
+        id:
+          type: string
+          description: Identifies the email. It is the same for every attempt.
+        tenant:
+          type: string
+          description: The tenant.
+        definition:
+          $ref: '#/components/schemas/ReportDefinition'
+          description: The schedule.
+        since:
+          type: string
+          format: date-time
+          description: The start of the period.
+        until:
+          type: string
+          format: date-time
+          description: Its end.
+        skipped:
+          type: integer
+          description: The number of periods directly before it that were dropped.
+        error:
+          type: string
+          description: The error that the cores have recorded.
+    DueReportsResponse:
+      type: object
+      description: The reports that a gateway must send.
+      required: [reports]
+      properties:
+        reports:
+          type: array
+          items:
+            $ref: '#/components/schemas/DueReport'
+          description: At most one period of each schedule.
     EdgeMemberReport:
       type: object
       description: A member of an edge.
@@ -6945,6 +7037,98 @@ components:
         disk_bytes:
           type: integer
           description: The size of that file system.
+    ReportDefinition:
+      type: object
+      description: What a scheduled report shows, and when and where it is sent.
+      required: [name, every, minute, format, output]
+      properties:
+        name:
+          type: string
+          description: Its unique name.
+        every:
+          enum: [day, week, month]
+          description: The period that each report covers.
+        minute:
+          type: integer
+          description: When it is sent, in minutes after the end of the period.
+        format:
+          enum: [html, csv]
+          description: The format of the attachment.
+        output:
+          type: string
+          description: The mail output that sends it.
+        dashboard:
+          type: string
+          description: The name of the dashboard. Absent for a search.
+        search:
+          type: string
+          description: The query. Absent for a dashboard.
+        to:
+          type: string
+          description: The recipients, separated by commas. Absent for those of the output.
+    ReportOutput:
+      type: object
+      description: A mail output.
+      required: [name]
+      properties:
+        name:
+          type: string
+          description: Its name.
+        error:
+          type: string
+          description: Why it cannot send reports. Absent if it can.
+    ReportOutputsResponse:
+      type: object
+      description: The mail outputs of a tenant.
+      required: [outputs]
+      properties:
+        outputs:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportOutput'
+          description: The outputs.
+    ReportStatus:
+      type: object
+      description: A scheduled report and its deliveries.
+      required: [definition, creator, next_run, dropped]
+      properties:
+        definition:
+          $ref: '#/components/schemas/ReportDefinition'
+          description: The schedule.
+        creator:
+          type: string
+          description: Who scheduled it. It runs only while they have the right to.
+        next_run:
+          type: string
+          format: date-time
+          description: When the next period is due. It is in the past while that one waits.
+        dropped:
+          type: integer
+          description: The number of reports that were too old to send, or that the mail server rejected permanently.
+        last_sent:
+          type: string
+          format: date-time
+          description: When the last one was delivered to the mail server.
+        requested:
+          type: string
+          format: date-time
+          description: When somebody asked for one that has not been sent yet.
+        error:
+          type: string
+          description: Why it cannot be sent, or what went wrong at the last attempt.
+    ReportsResponse:
+      type: object
+      description: The scheduled reports of a tenant.
+      required: [reports, version]
+      properties:
+        reports:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportStatus'
+          description: The reports, oldest first.
+        version:
+          type: integer
+          description: The number of changes so far.
     RestartPoint:
       type: object
       description: The state from which the domain could be restarted at one core, as reported by that core.

@@ -118,6 +118,13 @@ public static class DecisionKinds
         new(Kind.Erasure, Feature.Erasure, Administrator, Console: false, Approvals: ["erasure", "ledger"]) { IsPerTenant = true },
         // A rule can react without approval, in tenants whose response policies the signer has not seen.
         new(Kind.SharedRules, Feature.Tenants, Administrator, Console: false, Approvals: ["rules", "contexts", "commands"]),
+        // Like an output, a report takes events out of the domain.
+        new(Kind.Reports, Feature.ScheduledReports, Analyst, Console: true, Approvals: ["outputs"])
+        {
+            IsPerTenant = true,
+            FrequentRank = 22,
+            Operations = [new(["address"], Administrator, "only an administrator may choose other recipients than those of the output")],
+        },
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

@@ -183,7 +183,8 @@ public sealed class CoreApi : IAsyncDisposable
     {
         using var certificate = shown is null ? null : X509CertificateLoader.LoadCertificate(shown.GetRawCertData());
         var refusal = _clients.Trust.Check(certificate, isServer: false, out var who);
-        if (refusal is null && who!.Role != "core" && !DomainTrust.MayOnlyRead(who.Role)) refusal = LinkRefusal.WrongRole;
+        var sendsReports = who?.Role == DomainTrust.GatewayRole && _clients.Trust.Has(Feature.ScheduledReports);
+        if (refusal is null && who!.Role != "core" && !DomainTrust.MayOnlyRead(who.Role) && !sendsReports) refusal = LinkRefusal.WrongRole;
         if (refusal is null)
         {
             if (who is { Node: null, Role: not DomainTrust.WardenRole }) _operators?.Saw(who.Id, certificate!);

@@ -45,6 +45,7 @@ internal static class CoreModules
             new AssetModule(),
             new SigningModule(),
             new WorkspaceModule(),
+            new ReportModule(),
             new PolicyModule(),
             new TopicModule(),
             new EpochModule(),

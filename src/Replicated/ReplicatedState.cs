@@ -24,6 +24,7 @@ using Massif.Replicated.Modules;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
 using Massif.Replicated.Renewals;
+using Massif.Replicated.Reports;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
 using Massif.Replicated.Schedules;
@@ -100,6 +101,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));
         Add(ReplicatedWorkspace.Create(this));
+        Add(ReplicatedReports.Create(this, authorizer, provider is null ? feed : Get<TenantOutputs>()));
         AddShared(() => ReplicatedLosses.Create(this, feed));
         AddShared(() => ReplicatedErasures.Create(this, Of));
         Add(ReplicatedErasures.CreateHandler(this, feed));

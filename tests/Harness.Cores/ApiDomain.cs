@@ -36,6 +36,13 @@ public sealed class ApiDomain : IDisposable
 
     public X509Certificate2 Operator() => Certificate("operator", "operator");
 
+    /// <summary>Returns the certificate of the gateway of <see cref="At"/>, which has the key of the edge.</summary>
+    public X509Certificate2 Gateway()
+    {
+        _keys["gateway1"] = _keys["edge1"];
+        return Certificate("gateway", "gateway1");
+    }
+
     /// <summary>Returns the same domain with operators.</summary>
     public DomainDescription With(params DomainOperator[] operators) => At(FeatureLevels.Newest, operators);
 

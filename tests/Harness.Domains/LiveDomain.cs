@@ -16,6 +16,7 @@ using Massif.Provisioning;
 using Massif.Reb.Overlay;
 using Massif.Storage;
 using Massif.Telemetry;
+using Massif.WebConsole.Reports;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Tests.Support;
@@ -162,7 +163,7 @@ internal sealed class LiveDomain : IAsyncDisposable
                 return config!.Self.Role switch
                 {
                     NodeRole.Edge => EdgeNode.StartAsync(config, actors, NullLogger.Instance),
-                    NodeRole.Gateway => GatewayNode.StartAsync(config, actors, NullLogger.Instance),
+                    NodeRole.Gateway => GatewayNode.StartAsync(config, actors, NullLogger.Instance, CoreReportSource.Connect),
                     NodeRole.Relay => RelayNode.StartAsync(config, actors, misbehave, () => true, NullLogger.Instance),
                     _ => CoreNode.StartAsync(config, actors, RulesOf(config), NullLogger.Instance),
                 };

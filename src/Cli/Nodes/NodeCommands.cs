@@ -9,6 +9,7 @@ using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
 using Massif.RuleFiles;
 using Massif.Storage;
+using Massif.WebConsole.Reports;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Cli;
@@ -46,7 +47,7 @@ internal static partial class NodeCommands
         "Run a gateway node. A gateway writes events and alarms to a SIEM, queue, or file. It accepts only data confirmed by f + 1 " +
         "replicas.",
         NodeRole.Gateway,
-        (config, actors, logger, _) => GatewayNode.StartAsync(config, actors, logger));
+        (config, actors, logger, _) => GatewayNode.StartAsync(config, actors, logger, CoreReportSource.Connect));
 
     /// <summary>Makes the command for a relay.</summary>
     public static Command CreateRelay()

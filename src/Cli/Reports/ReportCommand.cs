@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Admin;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Outputs;
 using Massif.Outputs.Notifications.Mail;
 using Massif.WebConsole;
@@ -8,13 +10,25 @@ using Massif.WebConsole.Reports;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif report</c>: a dashboard for a period as one HTML file.</summary>
+/// <summary><c>massif report</c>: a dashboard or a search for a period as one file.</summary>
 internal sealed class ReportCommand
 {
     private readonly Option<string> _dashboard = new("--dashboard")
     {
         Description = "The name of a dashboard, or a YAML file. Default: overview.",
         HelpName = "NAME",
+    };
+
+    private readonly Option<string> _search = new("--search")
+    {
+        Description = "A search instead of a dashboard. It may have stages.",
+        HelpName = "QUERY",
+    };
+
+    private readonly Option<string> _format = new("--format")
+    {
+        Description = "The format of the file. Default: csv if --out ends with .csv, otherwise html.",
+        HelpName = "FORMAT",
     };
 
     private readonly Option<DateTimeOffset?> _since = PastTime.Option("--since", "Start of the period. Default: one day before its end.");
@@ -44,14 +58,18 @@ internal sealed class ReportCommand
     public static Command Create()
     {
         var own = new ReportCommand();
+        own._format.AcceptOnlyFromAmong("html", "csv");
         var command = new Command(
-            "report", "Render a dashboard as one self-contained HTML file. Exits with code 1 if a panel or the email fails.")
+            "report", "Render a dashboard or a search as one HTML or CSV file. Exits with code 1 if a query or the email fails.")
         {
-            own._dashboard, own._since, own._until, own._month, own._out, own._mail, own._retries, own._domain,
+            own._dashboard, own._search, own._since, own._until, own._month, own._format, own._out, own._mail, own._retries, own._domain,
+            ReportScheduleCommand.Create(), ScheduledReportCommands.List(), ScheduledReportCommands.Send(),
+            ScheduledReportCommands.Remove(),
         };
         command.Validators.Add(result =>
         {
             if (!Has(own._out) && !Has(own._mail)) result.AddError("Specify --out FILE.html, --mail FILE.yaml, or both.");
+            if (Has(own._dashboard) && Has(own._search)) result.AddError("--dashboard cannot be combined with --search.");
             if (Has(own._month) && (Has(own._since) || Has(own._until)))
                 result.AddError("--month cannot be combined with --since or --until.");
 
@@ -68,31 +86,29 @@ internal sealed class ReportCommand
         var span = PeriodOf(parse, errors);
         var mail = parse.GetValue(_mail) is { } settings ? ReportMail.Load(settings, errors) : null;
         if (Report.Errors(errors.Items, parse) is { } usage) return usage;
+        var search = parse.GetValue(_search);
+        if (search is not null && SearchReport.ErrorIn(search) is { } invalid) throw Failure.Invalid($"--search: {invalid}");
         using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-        var name = parse.GetValue(_dashboard) ?? ShippedDashboards.Overview;
-        var text = name.AsSpan().ContainsAny('.', '/')
-            ? YamlDocument.ReadText(name, errors)
-            : (await DashboardCommand.FindAsync(session, name, cancel)).Text;
-        if (text is null || Dashboard.Parse(name, text, errors) is not { } dashboard)
-            return Report.Errors(errors.Items, parse) ?? ExitCodes.Failed;
-
-        using var client = session.Connect();
-        var report = await DashboardReport.CreateAsync(client, session.Domain, dashboard, span, cancel);
-        foreach (var warning in report.Warnings.Concat(report.PanelWarnings)) session.Say(warning);
-        var (html, code) = (await report.ToHtmlAsync(), report.IsComplete ? ExitCodes.Ok : ExitCodes.Failed);
+        var name = search is null ? parse.GetValue(_dashboard) ?? ShippedDashboards.Overview : "search";
+        var report = search is null
+            ? await RenderDashboardAsync(session, name, span, FormatOf(parse), errors, cancel)
+            : await RenderSearchAsync(session, search, span, FormatOf(parse), cancel);
+        if (report is null) return Report.Errors(errors.Items, parse) ?? ExitCodes.Failed;
+        foreach (var warning in report.Warnings) session.Say(warning);
+        var code = report.IsComplete ? ExitCodes.Ok : ExitCodes.Failed;
         if (parse.GetValue(_out) is { Length: > 0 } path)
         {
-            await File.WriteAllTextAsync(path, html, cancel);
+            await File.WriteAllTextAsync(path, report.Content, cancel);
             session.Say($"Wrote {path}: {report.Subject}");
         }
 
         if (mail is null) return code;
-        var file = FormattableString.Invariant($"{Path.GetFileNameWithoutExtension(name)}-{span.Since.UtcDateTime:yyyy-MM-dd}.html");
+        var file = ReportMail.FileNameOf(Path.GetFileNameWithoutExtension(name), span.Since, report.Format);
         for (var retries = parse.GetValue(_retries); ; retries--)
         {
             try
             {
-                var error = await ReportMail.SendAsync(mail, report.Subject, report.ToSummary(), (file, html), cancel);
+                var error = await ReportMail.SendAsync(mail, report, file, cancel);
                 session.Say(error ?? $"Sent to {mail.Target}.");
                 return error is null ? code : ExitCodes.Failed;
             }
@@ -104,6 +120,36 @@ internal sealed class ReportCommand
             }
         }
     }
+
+    private static async Task<RenderedReport?> RenderDashboardAsync(
+        DomainSession session, string name, SearchSpan span, ReportFormat format, ConfigErrors errors, CancellationToken cancel)
+    {
+        var text = name.AsSpan().ContainsAny('.', '/')
+            ? YamlDocument.ReadText(name, errors)
+            : (await DashboardCommand.FindAsync(session, name, cancel)).Text;
+        if (text is null || Dashboard.Parse(name, text, errors) is not { } dashboard) return null;
+        using var client = session.Connect();
+        var report = await DashboardReport.CreateAsync(client, session.Domain, dashboard, span, cancel);
+        return await report.ToFileAsync(format);
+    }
+
+    private static async Task<RenderedReport> RenderSearchAsync(
+        DomainSession session, string search, SearchSpan span, ReportFormat format, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        try
+        {
+            return await SearchReport.RenderAsync(client, search, span, format, cancel);
+        }
+        catch (IOException failure)
+        {
+            throw Failure.NotDone(failure.Message);
+        }
+    }
+
+    private ReportFormat FormatOf(ParseResult parse) => parse.GetValue(_format) is { } format
+        ? Enum.Parse<ReportFormat>(format, ignoreCase: true)
+        : parse.GetValue(_out)?.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) == true ? ReportFormat.Csv : ReportFormat.Html;
 
     private SearchSpan PeriodOf(ParseResult parse, ConfigErrors errors)
     {

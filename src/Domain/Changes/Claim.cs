@@ -29,6 +29,9 @@ public static class Claim
     /// <summary>Returns the name under which the warden of a node posts.</summary>
     public static string NameOfWarden(string id) => "warden/" + id;
 
+    /// <summary>Returns the name under which a gateway posts.</summary>
+    public static string NameOfGateway(string id) => "gateway/" + id;
+
     /// <summary>Returns the name under which a console with this key claims; null if the key may not.</summary>
     public static string? NameOf(DomainOperator owner) => owner?.Role switch
     {
@@ -73,7 +76,8 @@ public static class Claim
         if (claim.Epoch != domain.Epoch)
             return new(RejectionCodes.WrongEpoch, Invariant($"it is for epoch {claim.Epoch}, and the domain is in epoch {domain.Epoch}"));
         var warden = Post.Read(claim, domain) is { IsFromWarden: true } post ? post.Node.Warden : null;
-        return (warden?.EndToEndKeys.Signature ?? KeyOf(claim.Operator, domain)) is { } key
+        var gateway = Post.Read(claim, domain) is { IsFromGateway: true } delivery ? delivery.Node : null;
+        return (warden?.EndToEndKeys.Signature ?? gateway?.EndToEndKeys.Signature ?? KeyOf(claim.Operator, domain)) is { } key
             && SignatureAlgorithm.Ed25519.Verify(key, MessageOf(claim, domain), claim.Signature.Span)
                 ? null
                 : new(RejectionCodes.Unauthenticated, $"the signature is not that of \"{claim.Operator}\" in this domain");

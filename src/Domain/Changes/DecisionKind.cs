@@ -81,6 +81,9 @@ public static class DecisionKind
     /// <summary>Uploads parts of a rule file. They have no effect until a decision of the kind <see cref="Rules"/> names them.</summary>
     public const string RuleParts = "rule_parts";
 
+    /// <summary>Schedules, removes or requests a report.</summary>
+    public const string Reports = "reports";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 

@@ -38,6 +38,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>The role in the certificates of wardens, which have the ID of their node and are trusted by their pinned key.</summary>
     public const string WardenRole = "warden";
 
+    /// <summary>The role in the certificates of gateways, which use the API for scheduled reports.</summary>
+    public const string GatewayRole = "gateway";
+
     private const string SubjectAlternativeName = "2.5.29.17";
     private static readonly Asn1Tag UriName = new(TagClass.ContextSpecific, 6);
 

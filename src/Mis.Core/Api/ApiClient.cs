@@ -34,6 +34,9 @@ internal sealed class ApiClient(string name, CoreApiLimits limits)
     /// <summary>Gets whether it is the warden of a node.</summary>
     public bool IsWarden => name.StartsWith($"{DomainTrust.WardenRole}/", StringComparison.Ordinal);
 
+    /// <summary>Gets the ID of the gateway that it is; null for any other client.</summary>
+    public string? Gateway => name.Split('/') is [DomainTrust.GatewayRole, var id] ? id : null;
+
     /// <summary>Gets whether it stands for all keys and users of a tenant.</summary>
     public bool IsTenant => name.StartsWith(TenantName, StringComparison.Ordinal);
 

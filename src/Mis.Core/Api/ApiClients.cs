@@ -84,6 +84,8 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     private ApiClient Create(string name)
     {
         var client = new ApiClient(name, limits);
+        if (client.Gateway is { } id && _trust.Description.Find(id)?.Tenant is { } owner and not DomainTenant.DefaultName)
+            return Within(name, owner);
         return _trust.TenantOf(client.Signer) is { } tenant ? Within(name, tenant) : client;
     }
 
@@ -93,6 +95,7 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
         var parts = DomainTrust.NameOf(certificate)!.Split('/');
         var role = parts[^2];
         var id = parts[^1];
+        if (role == DomainTrust.GatewayRole) return $"{role}/{id}";
         if (!DomainTrust.MayOnlyRead(role)) return ApiClient.CoreName + id;
         if (role == DomainTrust.WardenRole && !_trust.IsCore(id)) return $"{role}/*"; // Any number of these may be compromised.
         return role == DomainTrust.OperatorRole && !_trust.HasOperator(id) ? OtherOperators : $"{role}/{id}";

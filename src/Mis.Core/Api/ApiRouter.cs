@@ -172,6 +172,12 @@ internal sealed class ApiRouter(
     /// <summary>Returns what the client may read; null after sending status 403.</summary>
     private async Task<ReadScope?> AuthorizeAsync(HttpContext context, ApiEndpoint endpoint, CancellationToken cancel)
     {
+        if (ApiClients.Of(context).Gateway is not null)
+        {
+            return await GatewayAccess.AuthorizeAsync(context, endpoint, Trust, model, cancel)
+                ?? await ForbidAsync(context, GatewayAccess.Denial);
+        }
+
         if (!endpoint.AllowsHolders && Trust.IsHolder(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "a holder may read only the ledger");
         if (ApiClients.Of(context).IsWarden && !WardenAccess.Allows(endpoint))

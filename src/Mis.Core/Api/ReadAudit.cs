@@ -48,6 +48,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         var actor = new AuditActor(client.IsCore ? Cores : client.Name, isAllowed ? user : null);
         var isPoll = polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);
         if (isPoll && client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
+        if (endpoint == ReportApi.Due && client.Gateway is not null && isAllowed) return; // So do gateways.
         // Followers repeat these while they wait. A record for each read of the ledger would also make them read it again.
         var isWaiting = isAllowed && (endpoint == LedgerApi.Bodies
             || (endpoint == FeedApi.Page

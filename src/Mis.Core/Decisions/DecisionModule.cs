@@ -29,7 +29,8 @@ internal sealed class DecisionModule : CoreModule
         }
 
         var decision = body.ToArray();
-        var foreign = TenantAccess.CheckSubmission(decision, scope, api.Trust.Description);
+        var foreign = TenantAccess.CheckSubmission(decision, scope, api.Trust.Description)
+            ?? GatewayAccess.CheckSubmission(decision, ApiClients.Of(context));
         if (foreign is null && !await slow.TryPrepareAsync(decision, cancel))
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, "the core is compiling rules", RejectionCodes.Busy);

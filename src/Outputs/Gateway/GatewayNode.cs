@@ -1,5 +1,7 @@
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Outputs.Reports;
 using Massif.Reb.Kernel;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
@@ -39,15 +41,19 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     /// <param name="config">Its checked configuration.</param>
     /// <param name="actors">The tree of actors to which the parts of the node are added.</param>
     /// <param name="logger">The log of the node.</param>
+    /// <param name="reports">Connects to the cores for scheduled reports; null to send none.</param>
     /// <exception cref="IOException">An address or the data directory cannot be used.</exception>
     /// <exception cref="StorageFormatException">The state has another format version.</exception>
-    public static async Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, ILogger logger)
+    public static async Task<INode> StartAsync(
+        NodeConfig config, NodeSupervisor actors, ILogger logger, Func<NodeConfig, IReportSource>? reports = null)
     {
         ArgumentNullException.ThrowIfNull(config);
         var node = new GatewayNode(config, actors, logger);
         try
         {
+            var reportService = reports is null ? null : node.CreateReportService(reports, logger);
             await node._runtime.StartAsync(node);
+            if (reportService is not null) node._runtime.Start(new("reports", reportService.RunAsync));
             if (node._mqtt is { } mqtt) await mqtt.StartAsync();
             await node._runtime.ServeMetricsAsync(error: node.Error);
             return node;
@@ -64,6 +70,13 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     {
         await _writers.DisposeAsync();
         await _runtime.DisposeAsync();
+    }
+
+    private ReportService CreateReportService(Func<NodeConfig, IReportSource> connect, ILogger logger)
+    {
+        var directory = _runtime.Config.Options.DataDirectory;
+        var sender = new ReportSender(directory, _writers.FindMailOutput, _runtime.Counters, TimeProvider.System, logger);
+        return new(() => _runtime.Config, connect, () => _writers.HasMailOutput, sender);
     }
 
     private void ChangeDomain(NodeConfig next)

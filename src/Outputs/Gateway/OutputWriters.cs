@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Outputs.Notifications.Mail;
 using Massif.Reb.Kernel;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
@@ -18,6 +20,13 @@ internal sealed class OutputWriters(
 {
     private readonly Dictionary<uint, OutputWriter> _writers = [];
     private readonly Dictionary<uint, Task> _closing = [];
+    private readonly ConcurrentDictionary<uint, (string Name, MailOutput Output)> _mail = []; // Reports read it on another thread.
+
+    public bool HasMailOutput => !_mail.IsEmpty;
+
+    /// <summary>Returns the output of a report; null if it is not open.</summary>
+    public MailOutput? FindMailOutput(DueReport report) =>
+        _mail.Values.FirstOrDefault(one => one.Name == DomainTenant.Qualify(report.Tenant, report.Definition.Output)).Output;
 
     /// <inheritdoc />
     public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
@@ -29,10 +38,13 @@ internal sealed class OutputWriters(
             return;
         }
 
+        var settings = OutputSettings.Of(definition);
+        if (settings.Options is MailOptions mail) _mail[output] = (definition.QualifiedName, new(mail, LimitOf(definition)));
+
         // The earlier writer may still hold the file or connection.
         var before = _closing.GetValueOrDefault(output, Task.CompletedTask);
         _writers[output] = new(
-            before, domain, definition, OutputSettings.Of(definition), progress, DirectoryOf(definition.Tenant), TimeProvider.System,
+            before, domain, definition, settings, progress, DirectoryOf(definition.Tenant), TimeProvider.System,
             expiry, logger,
             async (written, error) => await post(HostInput.OfRequest(new Report(new(output, run, written, error)))));
     }
@@ -50,6 +62,7 @@ internal sealed class OutputWriters(
     /// <inheritdoc />
     public void Close(uint output)
     {
+        _mail.TryRemove(output, out _);
         if (_writers.Remove(output, out var writer)) _closing[output] = writer.DisposeAsync().AsTask();
     }
 
@@ -61,6 +74,11 @@ internal sealed class OutputWriters(
     }
 
     private string DirectoryOf(DomainTenant tenant) => tenant.IsDefault ? directory : Path.Combine(directory, "tenants", tenant.Name);
+
+    private AddressLimit? LimitOf(OutputDefinition definition) =>
+        definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
+            ? new(tenant.OutputNetworks)
+            : null;
 
     private string? WhyUnusable(OutputDefinition definition)
     {

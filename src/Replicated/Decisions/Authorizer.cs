@@ -45,6 +45,16 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
         return DecisionKinds.RoleOf(domain.Operators.FirstOrDefault(known => known.Id == decision.Operator));
     }
 
+    /// <summary>Returns the role of an earlier signer, without roles from groups, which end with a session; null if it has none.</summary>
+    internal PersonRole? LastingRoleOf(string signer)
+    {
+        var parts = signer.Split('/', 2);
+        if (domain.Operators.FirstOrDefault(known => known.Id == parts[0]) is not { } key) return null;
+        if (parts is not [_, var name]) return DecisionKinds.RoleOf(key);
+        if (!IsListed(key.Id, name) || FindUser(key.Id, name) is not { } listed) return null;
+        return listed.Channels.Count == 0 ? listed.Role : PersonRole.Viewer;
+    }
+
     /// <summary>Returns a rejection unless the signer may make some decision of this kind. It does not read the text.</summary>
     internal Rejection? CheckKind(SignedText decision, DecisionKindRow row)
     {

@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Components;
@@ -19,6 +20,8 @@ public sealed record DashboardReport(
     string DomainName, Dashboard Dashboard, SearchSpan Span, IReadOnlyList<PanelResult> Results, IReadOnlyList<string> Warnings,
     bool IsComplete)
 {
+    internal const string Restricted = "This report covers only the channels that its operator may read.";
+
     /// <summary>Gets one line that names the report.</summary>
     public string Subject => $"{(IsComplete ? "" : "Incomplete: ")}{Text.Safe(Dashboard.Title)}, {DomainName}, {Span}";
 
@@ -42,7 +45,7 @@ public sealed record DashboardReport(
         foreach (var panel in dashboard.Panels) results.Add(await run.ResultAsync(panel)); // In turn, so each gets the full time limit.
         await Task.WhenAll(results.Select(result => result.FieldCheck).OfType<Task>());
         var gaps = (await Task.WhenAll(results.Select(run.CheckAsync))).SelectMany(found => found).Distinct().ToList();
-        if (client.Options.IsRestricted) gaps.Add(new("This report covers only the channels that its operator may read."));
+        if (client.Options.IsRestricted) gaps.Add(new(Restricted));
         var failures = dashboard.Panels.Zip(results).Where(one => one.Second.Error is not null)
             .Select(one => Text.Safe($"Panel \"{one.First.Title}\" failed: {one.Second.Error}")).ToList();
         var isComplete = failures.Count == 0 && !gaps.Exists(gap => gap.IsIncomplete);
@@ -51,6 +54,20 @@ public sealed record DashboardReport(
 
     /// <summary>Returns one HTML document without scripts and external references.</summary>
     public Task<string> ToHtmlAsync() => RenderAsync<ReportDocument>(this);
+
+    /// <summary>Returns it as a file. CSV has no place for warnings, so the summary also has those of single panels.</summary>
+    public async Task<RenderedReport> ToFileAsync(ReportFormat format)
+    {
+        if (format == ReportFormat.Html)
+            return new(Subject, ToSummary(), format, await ToHtmlAsync(), IsComplete, [.. Warnings, .. PanelWarnings]);
+        var table = DashboardTable.Of(this);
+        var limits = Dashboard.Panels.Zip(Results).SelectMany(one => one.Second.Warnings.Append(one.Second.Caption).OfType<string>()
+            .Where(note => one.First.Chart != PanelChart.Number && (!one.First.IsOverTime || note != one.Second.Caption))
+            .Select(note => Text.Safe($"Panel \"{one.First.Title}\": {note}")));
+        var summary = string.Join('\n', [ToSummary(), .. table.Notes, .. limits]);
+        var subject = table.IsTruncated ? $"Truncated: {Subject}" : Subject;
+        return new(subject, summary, format, table.ToCsv(), IsComplete, [.. Warnings, .. table.Notes, .. PanelWarnings]);
+    }
 
     /// <summary>Renders a document whose only parameter is its report.</summary>
     internal static async Task<string> RenderAsync<TDocument>(object report)

@@ -14,7 +14,22 @@ internal sealed record PanelSource(
 /// <summary>A warning about the part of the archive that was searched.</summary>
 /// <param name="Message">The text.</param>
 /// <param name="IsIncomplete">Whether events are missing that the cores may still have.</param>
-internal sealed record CoverageWarning(string Message, bool IsIncomplete = false);
+internal sealed record CoverageWarning(string Message, bool IsIncomplete = false)
+{
+    /// <summary>Returns what a search may lack.</summary>
+    public static async Task<IReadOnlyList<CoverageWarning>> FindAsync(
+        UserClient client, SearchAnswer answer, SearchSpan span, CancellationToken cancel)
+    {
+        var (lag, kept) = (client.GetLagAsync(answer, span.Until, cancel), client.KeptSinceAsync(answer, cancel));
+        var single = await client.FindSingleCoreEventsAsync(answer, span.Since, cancel).ConfigureAwait(false);
+        var warnings = (await kept.ConfigureAwait(false)).Where(one => one.Concerns(span.Since))
+            .Select(one => new CoverageWarning(one.Sentence(Text.Utc), one.IsIncomplete)).ToList();
+        if (single is not null) warnings.Add(new(single.Sentence(Text.Utc)));
+        if (await lag.ConfigureAwait(false) is { } behind)
+            warnings.Add(new(behind.Message, behind.Reason == SearchLagReason.ArchiveBehind));
+        return warnings;
+    }
+}
 
 /// <summary>Runs panels for one time range and filter, each query at most once. Thread-safe.</summary>
 public sealed class DashboardRun
@@ -56,7 +71,7 @@ public sealed class DashboardRun
         {
             if (_coverage.TryGetValue(start, out var known) && known.Last <= answer.Scope.Last) return known.Warnings;
             if (_coverage.Count == MaxResults) _coverage.Clear();
-            return (_coverage[start] = (answer.Scope.Last, FindGapsAsync(answer))).Warnings;
+            return (_coverage[start] = (answer.Scope.Last, CoverageWarning.FindAsync(_source.Client, answer, Span, _cancel))).Warnings;
         }
     }
 
@@ -69,19 +84,6 @@ public sealed class DashboardRun
             if (_searches.Count == MaxResults) _searches.Clear();
             return _searches[request] = Task.Run(() => _source.Client.SearchAsync(request, _cancel), _cancel);
         }
-    }
-
-    private async Task<IReadOnlyList<CoverageWarning>> FindGapsAsync(SearchAnswer answer)
-    {
-        var client = _source.Client;
-        var (lag, kept) = (client.GetLagAsync(answer, Span.Until, _cancel), client.KeptSinceAsync(answer, _cancel));
-        var single = await client.FindSingleCoreEventsAsync(answer, Span.Since, _cancel).ConfigureAwait(false);
-        var warnings = (await kept.ConfigureAwait(false)).Where(one => one.Concerns(Span.Since))
-            .Select(one => new CoverageWarning(one.Sentence(Text.Utc), one.IsIncomplete)).ToList();
-        if (single is not null) warnings.Add(new(single.Sentence(Text.Utc)));
-        if (await lag.ConfigureAwait(false) is { } behind)
-            warnings.Add(new(behind.Message, behind.Reason == SearchLagReason.ArchiveBehind));
-        return warnings;
     }
 
     private async Task<PanelResult> RunAsync(Panel panel)

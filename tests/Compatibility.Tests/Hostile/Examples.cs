@@ -22,6 +22,9 @@ internal static class Examples
         ("rule_parts", new Contracts.RuleFilePart("rules:\n  - id: one\n").Compress()),
         ("shared_rules", "rules: [{id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}]\n"),
         ("tables", new Contracts.TableEdit("owners", "", new(new('a', 32), 0, [1], More: true)).ToText() + "\n"),
+        ("outputs", "outputs: [{name: mail, gateway: gateway1, send: incidents, to: {kind: mail, address: soc@example.org}}]\n"),
+        ("reports", """{"set":{"name":"daily","every":"day","minute":360,"format":"csv","output":"mail","search":"sshd"}}""" + "\n"),
+        ("reports", """{"send":"daily"}""" + "\n"),
         ("write_off", """
             {"reason":"gone","losses":[{"channel":"*","first":1,"last":1,"since":"2026-01-01T00:00:00Z","until":"2026-01-02T00:00:00Z"}]}
 

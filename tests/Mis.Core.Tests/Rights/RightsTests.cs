@@ -14,6 +14,7 @@ public sealed class RightsTests
     private static readonly string[] OfAnalysts =
     [
         "rules", "alarms", "commands", "contexts", "workspace", "intel", "scans", "evidence", "incidents", "tuning", "tables", "rule_parts",
+        "reports",
     ];
     private static readonly string[] OfConsoles = [.. OfAnalysts, "outputs", "people", "policy", "fleet"];
     private static readonly string[] All =
@@ -57,7 +58,7 @@ public sealed class RightsTests
         {
             var denied = who is "stranger" or "warden/core1" ? Unauthenticated : Forbidden;
             var known = All.Where(kind => level > 3
-                || kind is not ("write_off" or "tables" or "rule_parts" or "holds" or "erasure" or "shared_rules"));
+                || kind is not ("write_off" or "tables" or "rule_parts" or "holds" or "erasure" or "shared_rules" or "reports"));
             foreach (var kind in known.Where(kind => level > 2 || kind is not ("tokens" or "groups" or "fleet" or "incidents" or "tuning")))
             {
                 var admitted = kinds.Contains(kind) ? Invalid : denied;

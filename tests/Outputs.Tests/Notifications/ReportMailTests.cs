@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Outputs.Notifications.Mail;
 using MimeKit;
 
@@ -28,6 +29,7 @@ public sealed class ReportMailTests
         server.Takes = _ => false;
         Assert.Contains("rejected the report", await SendAsync(), StringComparison.Ordinal);
 
-        Task<string?> SendAsync() => ReportMail.SendAsync(options, "Web", "Requests: 3", ("web.html", html), default);
+        Task<string?> SendAsync() =>
+            ReportMail.SendAsync(options, new("Web", "Requests: 3", ReportFormat.Html, html, true, []), "web.html", default);
     }
 }

@@ -35,6 +35,7 @@ internal static class CheckList
         new FleetCheck(),
         new EvidenceCheck(),
         new SigningCheck(),
+        new ReportCheck(),
         new EventCheck(),
         new OrderCheck(), // After EventCheck, whose events it follows.
         new OutputCheck(),
@@ -44,6 +45,6 @@ internal static class CheckList
     public static IReadOnlyList<IDomainCheck> OfTenant { get; } =
     [
         .. All.Where(check => check is ReplicaCheck or RuleCheck or ClockCheck or CertificateCheck or BlockingCheck or GeoIpCheck
-            or CollectorCheck or EventCheck or OrderCheck or OutputCheck or EvidenceCheck),
+            or CollectorCheck or EventCheck or OrderCheck or OutputCheck or EvidenceCheck or ReportCheck),
     ];
 }

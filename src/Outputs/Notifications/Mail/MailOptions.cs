@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Mail;
@@ -59,7 +60,7 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     internal static MailOptions Read(YamlMap map, Func<YamlMap, NotificationSettings> readSettings)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var addresses = map.Value("address", AddressesOf, "comma-separated addresses, such as soc@example.org") ?? [];
+        var addresses = map.Value("address", MailAddresses.Parse, MailAddresses.ListForm) ?? [];
         var (host, port) = map.Value("server", ServerOf, ServerForm, required: false) ?? new("localhost", null);
         var isHere = IsHere(host);
         var tls = map.Enum<MailTls>("tls", isHere ? MailTls.None : MailTls.Starttls);
@@ -68,7 +69,8 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
             Server = host,
             Port = port ?? tls switch { MailTls.Starttls => 587, MailTls.Tls => 465, _ => 25 },
             Tls = tls,
-            Sender = map.Value("sender", text => Address().IsMatch(text) ? text : null, "an address such as massif@example.org", false),
+            Sender = map.Value(
+                "sender", text => MailAddresses.IsValid(text) ? text : null, "an address such as massif@example.org", false),
             UserName = map.Has("user") ? map.Text("user") : null,
             PasswordFile = HttpSettings.FileOf(map, "password_file"),
             CaFile = HttpSettings.FileOf(map, "ca_file"),
@@ -85,21 +87,12 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
 
     private static bool IsHere(string host) => host == "localhost" || (IPAddress.TryParse(host, out var ip) && IPAddress.IsLoopback(ip));
 
-    private static string[]? AddressesOf(string text)
-    {
-        var addresses = text.Split([',', ';', ' '], StringSplitOptions.RemoveEmptyEntries);
-        return addresses.Length is > 0 and <= 100 && addresses.All(one => Address().IsMatch(one)) ? addresses : null;
-    }
-
     private static MailServer? ServerOf(string text)
     {
         if (ServerAndPort().Match(text) is not { Success: true } match) return null;
         if (!match.Groups[2].Success) return new(match.Groups[1].Value, null);
         return int.TryParse(match.Groups[2].ValueSpan, out var port) && port is > 0 and <= 65_535 ? new(match.Groups[1].Value, port) : null;
     }
-
-    [GeneratedRegex(@"^[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,253}\z")]
-    private static partial Regex Address();
 
     [GeneratedRegex(@"^([A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.]+\])(?::([0-9]{1,5}))?\z")]
     private static partial Regex ServerAndPort();

@@ -14,7 +14,8 @@ internal static class EventExport
     private const int MaxEvents = 100_000;
     private const int MaxSortedEvents = 5_000; // A sorted result is a single response of at most 8 MiB.
     private const int PageSize = 2_000;
-    private static readonly string[] DefaultColumns =
+
+    internal static readonly string[] DefaultColumns =
     [
         "event.created", "event.id", "host.name", "process.name", "event.action", "event.outcome", "user.name", "source.ip", "message",
         "event.dataset", // Distinguishes a probe's finding from a line of the program in process.name.
@@ -98,8 +99,12 @@ internal static class EventExport
         }
     }
 
-    private static string Row(EventFields one, string[] columns, SearchClock clock) => string.Join(',', columns.Select(name => CsvText.Cell(
-        Derived(one, name, columns, clock) ?? string.Join(' ', one.All.Where(value => value.Name == name).Select(value => value.Value)))));
+    /// <summary>Returns the text of an event in each column.</summary>
+    internal static IEnumerable<string> Cells(EventFields one, string[] columns, SearchClock clock) => columns.Select(name =>
+        Derived(one, name, columns, clock) ?? string.Join(' ', one.All.Where(value => value.Name == name).Select(value => value.Value)));
+
+    private static string Row(EventFields one, string[] columns, SearchClock clock) =>
+        string.Join(',', Cells(one, columns, clock).Select(CsvText.Cell));
 
     private static string Json(JsonElement one, string[]? columns, SearchClock clock)
     {

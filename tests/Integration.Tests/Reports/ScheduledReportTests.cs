@@ -1,0 +1,69 @@
+using Massif.Client;
+using Massif.Contracts;
+using MimeKit;
+
+namespace Massif.Integration.Tests.Reports;
+
+[Trait(Tier.Name, Tier.System)]
+public sealed class ScheduledReportTests
+{
+    private const string Gateway = "gateway1";
+
+    [Fact]
+    public async Task Reports_arrive_once_through_an_outage_of_the_mail_server_and_a_restart()
+    {
+        await using var server = new Mailbox();
+        await using var it = new LiveDomain(options => options with { Gateways = 1, Relays = 0, PathFaults = 0 });
+        VotingClient? gateway = null;
+        it.BeforeStart = config =>
+        {
+            if (config.Self.Id == Gateway) gateway ??= new(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        };
+        await it.StartAllHereAsync();
+        await Senders.SendAsync(it.Listener("syslog-tcp"), ["<38>1 - web-1 shop 1 - - =1+1 <script>alert(1)</script>"]);
+        await it.ArchivedAsync("process.name:shop", 1);
+        string[] search = ["report", "schedule", "shop", "--search", "process.name:shop", "--every", "day", "--output", "mail"];
+        Assert.Contains("no mail output", (await it.TryAsync(search)).Error, StringComparison.Ordinal);
+        await it.RunAsync("output", "add", "mail", "--to", "mail", "address=soc@example.org", $"server={server.Address}");
+
+        await it.RunAsync([.. search, "--format", "csv", "--at", "23:59"]);
+        await it.RunAsync("report", "send", "shop");
+        Assert.Contains(",'=1+1 <script>", AttachmentOf(0), StringComparison.Ordinal);
+        await it.RunAsync("report", "schedule", "all", "--dashboard", "overview", "--every", "month", "--output", "mail");
+        await it.RunAsync("report", "send", "all");
+        Assert.Contains("web-1", AttachmentOf(1), StringComparison.Ordinal);
+        await it.RunAsync("report", "rm", "all");
+
+        // The earlier time makes yesterday's report due.
+        server.IsDown = true;
+        using var asReport = gateway!.For("report:shop");
+        Assert.Null(await asReport.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        await it.RunAsync([.. search, "--at", "00:00"]);
+        await it.PrintsAsync("try again later", "report", "ls");
+        Assert.NotNull(await asReport.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        Assert.Null(await asReport.QueryAsync(DecisionApi.Users, Empty.Value, default));
+        Assert.Null(await gateway.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        gateway.Dispose();
+        await it.StopHereAsync(Gateway);
+        server.IsDown = false;
+        await it.StartHereAsync(Gateway);
+        await Wait.UntilAsync(async () => await ReadAsync() is { Error: null }, () => "the report is still failing");
+        Assert.Equal(3, Mails().Count);
+        Assert.Matches(@"shop: Search, .* 00:00:00 to .* 00:00:00 UTC", Mails()[2].Subject);
+        await it.PrintsAsync("report shop scheduled", "history");
+
+        await it.RunAsync("report", "--search", "process.name:shop", "--out", it.At("shop.html"));
+        Assert.Contains("&lt;script&gt;", await File.ReadAllTextAsync(it.At("shop.html")), StringComparison.Ordinal);
+        await it.RunAsync("report", "--search", "process.name:shop | stats count by host.name", "--out", it.At("shop.csv"));
+        Assert.EndsWith("\nweb-1,1\n", await File.ReadAllTextAsync(it.At("shop.csv")), StringComparison.Ordinal);
+        await it.RunAsync("report", "--out", it.At("overview.csv"));
+        Assert.Matches(@"(?s)^panel,row,column,value\n.*,web-1,", await File.ReadAllTextAsync(it.At("overview.csv")));
+
+        List<MimeMessage> Mails() =>
+            [.. server.Mails.Where(mail => mail.MessageId!.Contains(".report@", StringComparison.Ordinal))];
+
+        string AttachmentOf(int index) => Assert.IsType<TextPart>(Assert.Single(Mails()[index].Attachments)).Text;
+
+        async Task<ReportStatus?> ReadAsync() => (await it.Client.QueryAsync(ReportApi.List, Empty.Value, default))?.Reports[0];
+    }
+}
