@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Admin;
 using Massif.Archive.Sql;
+using Massif.Cep.Highlights;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
@@ -17,7 +18,11 @@ namespace Massif.Cli;
 /// <param name="Csv">Comma-separated values.</param>
 /// <param name="Parquet">Path of a Parquet file.</param>
 /// <param name="Query">The query as it was typed, with its stages and hints.</param>
-internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, UserQuery Query);
+internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, UserQuery Query)
+{
+    /// <summary>Returns what marks the matches in printed events; null if the output has no colors.</summary>
+    public Highlighter? HighlighterFor(ParseResult parse) => Output.HasColors(parse) ? Highlighter.Of(Query.Condition) : null;
+}
 
 /// <summary>Runs a search and prints it.</summary>
 internal sealed class SearchPrinter(ParseResult parse, VotingClient client, SearchRequest request, int? limit, SearchForm form)
@@ -26,6 +31,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private const int PageMax = 10_000;
 
     private readonly OrderedDictionary<string, SearchWarnings> _tenants = [];
+    private readonly Highlighter? _highlighter = form.HighlighterFor(parse);
     private AllTenantsSearch? _all;
     private bool _isEmpty = true;
 
@@ -130,7 +136,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private string LineOf(string json)
     {
-        var line = EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone);
+        var line = EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone, _highlighter);
         return _all is null ? line : $"{JsonElement.Parse(json).GetProperty(TenantField.Name)} {line}";
     }
 

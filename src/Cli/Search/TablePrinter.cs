@@ -75,7 +75,8 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
         var all = (hasLines ? _columns : _columns.Concat(keys)).Distinct().ToList();
         if (hasLines && all is [])
         {
-            foreach (var row in _shown) _output.WriteLine(EventLine.Of(row.GetRawText(), zone: zone));
+            var highlighter = form.HighlighterFor(parse);
+            foreach (var row in _shown) _output.WriteLine(EventLine.Of(row.GetRawText(), zone: zone, highlighter: highlighter));
             return;
         }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Massif.Cep.Highlights;
 using Massif.Events;
 
 namespace Massif.Cli;
@@ -7,6 +8,8 @@ namespace Massif.Cli;
 /// <summary>Formats an event for a terminal.</summary>
 internal static class EventLine
 {
+    private const string MatchStart = "\e[1;31m", MatchEnd = "\e[0m"; // Bold and red, as in grep.
+
     /// <summary>Returns an event as one line: time, edge, host, application, message.</summary>
     /// <param name="json">The event.</param>
     /// <param name="asRulesSeeIt">
@@ -14,10 +17,16 @@ internal static class EventLine
     /// the time in the line.
     /// </param>
     /// <param name="zone">The zone in which to show the time; null for UTC.</param>
-    public static string Of(string json, bool asRulesSeeIt = false, TimeZoneInfo? zone = null)
+    /// <param name="highlighter">What to show in color; null for nothing.</param>
+    public static string Of(string json, bool asRulesSeeIt = false, TimeZoneInfo? zone = null, Highlighter? highlighter = null)
     {
         using var document = JsonDocument.Parse(json);
         var fields = document.RootElement;
+        var highlights = highlighter?.In(ValuesOf(fields)) ?? EventHighlights.None;
+        string Marked(string name) =>
+            fields.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
+                ? string.Concat(highlights.Split(name, value.GetString()!).Select(Colored))
+                : "-";
         string Text(string name) =>
             fields.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
                 ? Output.Printable(value.GetString()!)
@@ -25,15 +34,15 @@ internal static class EventLine
         var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
             && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
         var time = asRulesSeeIt && !isReplayed ? "event.created" : "@timestamp";
-        var origin = $"{InZone(Text(time), zone)} {Text("event.id").Split('/')[0]} {Text("host.name")}";
+        var origin = $"{InZone(Text(time), zone)} {Text("event.id").Split('/')[0]} {Marked("host.name")}";
         if (Text("event.dataset") == ProbeFinding.Dataset)
         {
             var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";
-            return $"{origin} {ProbeFinding.Program}: {Text("message")} (probe {Text("rule.name")}{trigger})";
+            return $"{origin} {ProbeFinding.Program}: {Marked("message")} (probe {Text("rule.name")}{trigger})";
         }
 
         var process = Text("log.syslog.procid") is { } id and not "-" ? $"[{id}]" : "";
-        return $"{origin} {Text("process.name")}{process}: {Text("message")}";
+        return $"{origin} {Marked("process.name")}{process}: {Marked("message")}";
     }
 
     /// <summary>Returns an RFC 3339 time in UTC with the offset of a zone instead; any other text as it is.</summary>
@@ -44,4 +53,12 @@ internal static class EventLine
         var local = TimeZoneInfo.ConvertTime(DateTimeOffset.Parse($"{text[..seconds]}Z", CultureInfo.InvariantCulture), zone);
         return string.Create(CultureInfo.InvariantCulture, $"{local:s}{text[seconds..^1]}{local:zzz}");
     }
+
+    private static IEnumerable<(string, string)> ValuesOf(JsonElement fields) =>
+        from field in fields.EnumerateObject()
+        from value in field.Value.ValueKind == JsonValueKind.Array ? field.Value.EnumerateArray().ToArray() : [field.Value]
+        select (field.Name, value.ToString());
+
+    private static string Colored(TextPiece piece) =>
+        piece.IsMatch ? $"{MatchStart}{Output.Printable(piece.Text)}{MatchEnd}" : Output.Printable(piece.Text);
 }

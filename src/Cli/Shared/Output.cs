@@ -78,6 +78,11 @@ internal static class Output
     public static bool IsTerminal(ParseResult parse) =>
         ReferenceEquals(parse.InvocationConfiguration.Output, Console.Out) && !Console.IsOutputRedirected;
 
+    /// <summary>Returns whether the output goes to a terminal that shows colors, and whose user wants them (no-color.org).</summary>
+    public static bool HasColors(ParseResult parse) => IsTerminal(parse)
+        && Environment.GetEnvironmentVariable("NO_COLOR") is null or ""
+        && Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");
+
     /// <summary>Repeats the identifier of a listed object as <c>id</c>, if it begins with one under another name.</summary>
     private static string WithId(string line) =>
         line.Split('"', 3) is ["{", "name" or "rule" or "topic" or "target", _] && JsonElement.Parse(line) is var row

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Massif.Cep.Highlights;
 using Massif.Events;
 
 namespace Massif.WebConsole;
@@ -37,6 +38,9 @@ public sealed class EventFields(string json)
 
     /// <summary>Returns its time on a clock.</summary>
     public string TimeOn(Client.SearchClock clock) => clock == Client.SearchClock.Event ? this["@timestamp"] ?? Time : Time;
+
+    /// <summary>Returns what a search asked for in it.</summary>
+    public EventHighlights HighlightsOf(Highlighter highlighter) => highlighter.In(_all.Select(one => (one.Name, one.Value)));
 
     /// <summary>Gets a value; null if the event does not have the field.</summary>
     public string? this[string name] => _all.FirstOrDefault(one => one.Name == name)?.Value;

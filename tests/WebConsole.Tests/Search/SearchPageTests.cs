@@ -106,6 +106,32 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
     }
 
     [ToolFact("chromium")]
+    public async Task Matches_are_highlighted_as_text_and_neighbors_can_be_those_of_a_file()
+    {
+        foreach (var (file, text) in new[] { ("a", "<b>Refund</b> \u202e paid"), ("b", "elsewhere"), ("a", "next") })
+        {
+            var line = System.Text.Encoding.UTF8.GetBytes($"<13>1 - marked shop - - - {text}");
+            var time = DateTimeOffset.UtcNow.AddDays(-15).ToUnixTimeMilliseconds() * 1_000_000;
+            console.Store(Samples.Batch(time, [line], draft => draft.AddAttribute("file"u8, file == "a" ? "/a.log"u8 : "/b.log"u8)));
+        }
+
+        var query = Uri.EscapeDataString("host.name:marked \"<b>refund\" (shop OR NOT paid)");
+        await using var open = await console.OpenAsync($"/search?where={query}&range=30d");
+        var page = open.Page;
+        await Expect(page.Locator(".grid mark")).ToHaveTextAsync(["marked", "<b>Refund"]);
+        await Expect(page.Locator("td.line-cell")).ToHaveTextAsync("<b>Refund</b> \\u202e paid");
+        await page.Locator(".open-event").First.ClickAsync();
+        await Expect(page.Locator(".details .v[data-field='process.name'] mark")).ToHaveTextAsync("shop");
+        await open.CheckBothAsync("highlights");
+
+        await page.GetByText("Surrounding events").ClickAsync();
+        await Expect(page.Locator("td.line-cell")).ToHaveCountAsync(3);
+        await page.GetByText("File /a.log on marked").ClickAsync();
+        await Expect(page.Locator("td.line-cell")).ToContainTextAsync(["paid", "next"]);
+        await Expect(page.Locator("td.line-cell")).ToHaveCountAsync(2);
+    }
+
+    [ToolFact("chromium")]
     public async Task Labels_have_top_values_and_an_unknown_column_is_an_error()
     {
         var (batch, draft) = (new BatchBuilder(), new EventDraft());

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Admin;
+using Massif.Cep.Highlights;
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -25,6 +26,8 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     private int _searches;
 
     public SearchSpan Span => span;
+
+    public Highlighter Highlighter { get; } = Highlighter.Of(query.Condition);
 
     public IReadOnlyList<EventFields>? Events { get; private set; }
 
