@@ -12,7 +12,7 @@ panels:
     field: host.name
     width: 3
   - title: Unparsed events
-    search: event.dataset == generic
+    search: event.dataset == generic and not exists massif.parser.name
     chart: number
     width: 3
   - title: Reports of lost events
@@ -30,12 +30,12 @@ panels:
     field: event.dataset
     width: 4
   - title: Unparsed events by host
-    search: event.dataset == generic
+    search: event.dataset == generic and not exists massif.parser.name
     chart: bars
     field: host.name
     width: 4
   - title: Unparsed events by program
-    search: event.dataset == generic
+    search: event.dataset == generic and not exists massif.parser.name
     chart: bars
     field: process.name
     width: 4

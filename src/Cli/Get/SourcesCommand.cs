@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Client;
 using Massif.Domain;
 using Massif.Mis.Edge.Sources;
 using Spectre.Console;
@@ -71,7 +72,7 @@ internal static class SourcesCommand
                 string.Create(CultureInfo.InvariantCulture, $"{source.ConfidencePercent} %"),
                 source.UnparsedPercent is { } unparsed ? string.Create(CultureInfo.InvariantCulture, $"{unparsed} %") : "",
                 source.EventsPerSecond.ToString("0.##", CultureInfo.InvariantCulture),
-                $"{Age(now - source.LastSeen)} ago",
+                $"{SourceNotices.QuietFor(now - source.LastSeen)} ago",
                 source.Dropped > 0 ? source.Dropped.ToString(CultureInfo.InvariantCulture) : "",
                 source.IsSilent ? new Cell("silent", Color.Red) : source.SilentAfterSeconds is null ? "learning" : "ok");
         }
@@ -117,12 +118,4 @@ internal static class SourcesCommand
                 CultureInfo.InvariantCulture, $"The parser {Output.Printable(parser)} failed at {lines} lines{leftOut}."));
         }
     }
-
-    private static string Age(TimeSpan age) => age switch
-    {
-        { TotalSeconds: < 120 } => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, age.TotalSeconds):0} s"),
-        { TotalMinutes: < 120 } => string.Create(CultureInfo.InvariantCulture, $"{age.TotalMinutes:0} min"),
-        { TotalHours: < 48 } => string.Create(CultureInfo.InvariantCulture, $"{age.TotalHours:0} h"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{age.TotalDays:0} days"),
-    };
 }

@@ -69,6 +69,7 @@ internal static partial class StageFunctions
         .. Table,
         ("geodistance", 2, 2, call =>
             call.Strict((x, _) => GreatCircle.Kilometers(x[0].Text, x[1].Text) is { } distance ? FieldValue.Of(distance) : null)),
+        ("octet_length", 1, 1, call => call.PerItem((x, _) => FieldValue.Of(Encoding.UTF8.GetByteCount(x[0].Text)))),
     ];
 
     public static IEnumerable<string> NamesAt(Dialect dialect) =>

@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Massif.Client.Queries;
+
+namespace Massif.Client;
+
+/// <summary>How much a source has sent in a time range, and when it last did.</summary>
+/// <param name="Row">The row of the result, with the columns that name the source.</param>
+public sealed record SourceTotals(JsonElement Row)
+{
+    /// <summary>The column with the file from which the lines were read, if any.</summary>
+    public const string File = "file";
+
+    /// <summary>The column with the edge that received them.</summary>
+    public const string Edge = "edge";
+
+    /// <summary>Gets the number of events.</summary>
+    public long Events => CountOf("events");
+
+    /// <summary>Gets the number of those that are <see cref="SourceEvents.Unparsed"/>.</summary>
+    public long Unparsed => CountOf("unparsed");
+
+    /// <summary>Gets the size of their lines as received.</summary>
+    public long Bytes => CountOf("bytes");
+
+    /// <summary>Gets when the last one arrived.</summary>
+    public DateTimeOffset LastSeen => Row.GetProperty("last_seen").GetDateTimeOffset();
+
+    /// <summary>Gets a column as text; null if it has no value.</summary>
+    public string? this[string column] => Row.TryGetProperty(column, out var value) ? TextOf(value) : null;
+
+    /// <summary>Returns the request for a row per source. It requires the feature level of stages.</summary>
+    /// <param name="events">The request that selects the events.</param>
+    /// <param name="keys">What tells sources apart: fields, <see cref="File"/> or <see cref="Edge"/>.</param>
+    /// <param name="then">Further stages, such as the order.</param>
+    /// <param name="countsBytes">Whether the domain can count bytes. Otherwise each character counts as one.</param>
+    public static SearchRequest Request(SearchRequest events, IReadOnlyList<string> keys, string then, bool countsBytes)
+    {
+        var stages = new List<string>();
+        if (keys.Contains(Edge)) stages.Add($"rex field=event.id \"^(?<{Edge}>[^/]+)\"");
+        if (keys.Contains(File)) stages.Add($"eval {File} = if({SourceEvents.FromFile}, labels.file, null())");
+        stages.Add($"""
+            stats values(event.dataset) as datasets, count() as events, count(event.dataset == generic) as generic_events,
+              max(event.created) as last_seen, count({SourceEvents.Unparsed}) as unparsed,
+              sum({(countsBytes ? "octet_length" : "len")}(event.original)) as bytes by {string.Join(", ", keys)}
+            """);
+        var query = UserQuery.Parse($"* | {string.Join(" | ", stages)} | {then}", new(Statistics: null));
+        var plan = query.Plan ?? throw new ArgumentException(query.Error, nameof(then));
+        return events with { Kind = SearchKind.Table, Stages = plan.Text };
+    }
+
+    private static string? TextOf(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Null => null,
+        JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(TextOf)),
+        JsonValueKind.String => value.GetString(),
+        _ => value.GetRawText(),
+    };
+
+    private long CountOf(string column) =>
+        Row.TryGetProperty(column, out var value) && value.ValueKind == JsonValueKind.Number ? value.GetInt64() : 0;
+}

@@ -1,0 +1,69 @@
+using System.Text;
+using System.Text.Json;
+using Massif.Events;
+
+namespace Massif.Cli.Tests;
+
+/// <summary><c>massif sources</c>, on four cores.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class SourceListTests : OperatorCommands
+{
+    private const string Json = """{"message":"Größe","file":"/src/main.go"}""";
+    private const string Plain = "no parser knows this long line of an application";
+
+    [Fact]
+    public async Task Files_are_told_apart_with_their_size_and_state()
+    {
+        var now = DateTimeOffset.UtcNow;
+        var batch = new BatchBuilder();
+        Add(batch, now.AddHours(-3), Plain, draft => draft.AddAttribute("file"u8, "/var/log/old.log"u8));
+        Add(batch, now.AddHours(-2), "silent", draft =>
+        {
+            (draft.Dataset, draft.Action) = (Datasets.Massif, EventActions.SourceSilent);
+            draft.AddAttribute("origin"u8, "/var/log/old.log"u8);
+            draft.AddAttribute("source_dataset"u8, "generic"u8);
+        });
+        Add(batch, now, Json, draft => ParseJson(draft, "/var/log/app.json"u8, EventTransport.None));
+        Add(batch, now, Json, draft => ParseJson(draft, "/var/log/app.json"u8, EventTransport.None));
+        Add(batch, now, "{}", draft => ParseJson(draft, "/src/main.go"u8, EventTransport.Tcp));
+        Deliver(1, batch.Build());
+        await ArchiveAsync(last: 1);
+        foreach (var replica in Replicas) replica.Order = new(Configs[0].Domain);
+
+        string[] bySize = ["/var/log/app.json 2 2 0 86 sending", "/var/log/old.log 1 1 1 48 silent", " 1 1 0 2 sending"];
+        Assert.Equal(bySize, await ListAsync("--sort", "bytes"));
+        Assert.Equal(bySize[1], (await ListAsync("--sort", "quiet"))[0]);
+        Assert.Equal(["/var/log/old.log 1 1 1 48 "], await ListAsync("--until", "1h"));
+
+        var (_, table, _) = await RunAsync("sources");
+        Assert.Matches("^host +application +address +edge +datasets +events +generic_events +last_seen +unparsed", table);
+        Assert.Matches("\nweb-1 .* 48 +3 h +silent +/var/log/old.log\n", table);
+        var (_, _, note) = await RunAsync("sources", "--since", "1h");
+        Assert.Contains("omit --since", note, StringComparison.Ordinal);
+    }
+
+    private static void ParseJson(EventDraft draft, ReadOnlySpan<byte> file, EventTransport transport)
+    {
+        (draft.ParserName, draft.Transport) = (EventWord.Of("json"), transport);
+        draft.AddAttribute("file"u8, file);
+    }
+
+    private static void Add(BatchBuilder batch, DateTimeOffset time, string line, Action<EventDraft> change)
+    {
+        var draft = new EventDraft();
+        draft.Reset(Encoding.UTF8.GetBytes(line));
+        draft.TimeObserved = time.ToUnixTimeMilliseconds() * 1_000_000;
+        draft.SetText(EventField.Host, "web-1"u8);
+        change(draft);
+        Assert.True(batch.TryAdd(draft));
+    }
+
+    private async Task<string[]> ListAsync(params string[] options)
+    {
+        var (code, output, error) = await RunAsync(["sources", "--json", .. options]);
+        Assert.True(code == 0, error);
+        string[] columns = ["file", "events", "generic_events", "unparsed", "bytes", "state"];
+        var rows = output.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line));
+        return [.. rows.Select(row => string.Join(' ', columns.Select(name => row.TryGetProperty(name, out var value) ? $"{value}" : "")))];
+    }
+}
