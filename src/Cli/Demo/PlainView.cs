@@ -101,7 +101,7 @@ internal static class Story
         FaultKind.Kill when !fault.Begun => "the core that forwards to the gateway is killed (kill -9)",
         FaultKind.Kill => $"{fault.Node} is killed (kill -9) while it forwards to the gateway",
         FaultKind.Misbehave => $"{fault.Node} begins to corrupt, delay and replay what it forwards",
-        _ when !fault.Begun => "it is started again",
+        _ when !fault.Begun => "the killed core is started again",
         _ => $"{fault.Node} is started again",
     };
 
@@ -110,6 +110,6 @@ internal static class Story
     {
         FaultKind.Kill => fault.Begun ? $"{fault.Node} killed (-9)" : "forwarder killed",
         FaultKind.Misbehave => $"{fault.Node} misbehaves",
-        _ => fault.Begun ? $"{fault.Node} restarted" : "restarted",
+        _ => fault.Begun ? $"{fault.Node} restarted" : "killed core restarted",
     };
 }
