@@ -35,7 +35,7 @@ internal sealed class UserDocuments(ConsoleContext context, Action<string, Confi
                 context.Require(Feature.Assets, "Applying assets requires");
                 var applied = (await AssetClient.ReadTextAsync(context.Cores, default)).Text;
                 return new(
-                    ProposalChanges.Unpack(kind, applied), "/response",
+                    ProposalChanges.Unpack(kind, applied), "/asset-list",
                     "assets: [{name: Payroll, worth: 5, owner: finance, hosts: [db-1], addresses: [192.0.2.5]}]",
                     text => AssetOperations.Replacing(applied, text).ToString());
             case DecisionKind.Topics:

@@ -1,3 +1,4 @@
+using Massif.Admin;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
 
@@ -10,7 +11,13 @@ public sealed record PagesInUse(bool Topics = false, bool Processes = false, boo
     internal static async Task<PagesInUse?> ReadAsync(UserClient client) =>
         await client.QueryAsync(PolicyApi.Get, Empty.Value, default) is not { } policy ? null : new(
             await client.QueryAsync(TopicApi.Get, Empty.Value, default) is { Topics.Count: > 0 } or { Clients.Count: > 0 },
-            await client.GetProcessesAsync(default) is { Processes.Count: > 0 },
+            await client.GetProcessesAsync(default) is { } counts && counts.Processes.Any(IsUsed),
             policy.Revision > 0,
             await client.QueryAsync(ScanApi.Summary, Empty.Value, default) is { Bytes: > 0 });
+
+    /// <summary>
+    /// Returns whether a process is in use. Every domain has the built-in ones, so they count only once they have a case.
+    /// </summary>
+    internal static bool IsUsed(ProcessCounts process) =>
+        process.Started > 0 || !ShippedRules.Text.Contains($"- id: {process.Rule}\n", StringComparison.Ordinal);
 }

@@ -118,10 +118,16 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "2 events", "Outputs");
 
         await page.GetByLabel("Output name").FillAsync("night");
-        await page.GetByLabel("address").FillAsync("a@example.org, b@example.org");
+        await page.GetByLabel("Recipients").FillAsync("a@example.org, b@example.org");
         await ClickAsync(page, "Add output");
         await page.GetByLabel("Pause night").WaitForAsync();
         Assert.Equal(OutputContent.Incidents, OutputList.Parse("outputs", _team.Order.Outputs, new())!.Outputs[0].Content);
+
+        const string Assets = "assets: [{name: Payroll, worth: 5, owner: finance, hosts: [db-1]}]\n";
+        _team.Decide(DecisionKind.Assets, new RulesDecision(Assets, RulesDecision.HashOf("")).ToString());
+        await ClickAsync(page, "Assets");
+        await page.GetByRole(AriaRole.Row, new() { Name = "Payroll 5 finance db-1" }).WaitForAsync();
+        await ada.CheckBothAsync("assets");
 
         await Expect(page.Locator("nav a[href='/response']")).ToBeHiddenAsync();
         await ClickAsync(page, "More pages", "Response", "Edit the policy");
