@@ -79,7 +79,8 @@ stop_units() {
   units=$(systemctl list-units --plain --no-legend --state=active,activating 'massif-*@*.service' 'massif-*@*.timer' massif-agent.service |
     cut -d ' ' -f 1 | sed '/^massif-supervised@/d') # Wardens stop and start these.
   [ -n "$units" ] || return 0
-  echo "$units" | sed '/^massif-backup@.*\.service$/d' >>"$stopped_units" # Its timer starts the next backup.
+  # A timer starts the next backup, and the start of a node its attestation.
+  echo "$units" | sed '/^massif-backup@.*\.service$/d; /^massif-attest@/d' >>"$stopped_units"
   echo "$units" | xargs echo "massif: stopping"
   echo "$units" | xargs systemctl stop
 }

@@ -143,6 +143,12 @@ public sealed record DomainNode(
     /// <summary>Gets the keys of its warden; null if it has none.</summary>
     public WardenKeys? Warden { get; init; }
 
+    /// <summary>Gets the keys of its start warden, which only attests starts; null if it has none. It excludes a warden.</summary>
+    public WardenKeys? StartWarden { get; init; }
+
+    /// <summary>Gets the keys of the warden or start warden that attests its starts; null if it has neither.</summary>
+    public WardenKeys? Attester => Warden ?? StartWarden;
+
     /// <summary>Gets the tenant that owns it, whose commands it gets and whose events it sends by default.</summary>
     public string Tenant { get; init; } = DomainTenant.DefaultName;
 

@@ -223,7 +223,7 @@ internal static partial class DomainReader
                 TakeKey("signature_key", node.EndToEndKeys.Signature);
             }
 
-            if (node.Warden is { PublicKey.Length: > 0 } warden)
+            if (node.Attester is { PublicKey.Length: > 0 } warden)
             {
                 TakeKey("warden", Convert.ToBase64String(warden.PublicKey.Span));
                 TakeKey("warden", warden.EndToEndKeys.Agreement);
@@ -264,6 +264,8 @@ internal static partial class DomainReader
         var (host, site) = (Place(item, "host", level), Place(item, "site", level));
         var cluster = Feature.Clusters.IsAt(level) ? Place(item, "cluster", level) : null;
         var warden = Section(item, "warden", Feature.Renewals, level) is { } section ? KeysAndEnd(section) : null;
+        var startWarden = Section(item, "start_warden", Feature.AttestedStarts, level) is { } keys ? KeysAndEnd(keys) : null;
+        if (warden is not null && startWarden is not null) item.Error("start_warden", "cannot be combined with a warden");
         var (publicKey, endToEnd) = KeysAndEnd(item);
         var node = new DomainNode(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
         {
@@ -273,6 +275,7 @@ internal static partial class DomainReader
             Site = site,
             Cluster = cluster,
             Warden = warden,
+            StartWarden = startWarden,
         };
         return TenantSection.Assign(item, node with { Tenant = tenant, Serves = served, Draining = draining });
     }

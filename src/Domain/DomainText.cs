@@ -151,8 +151,8 @@ public static class DomainText
             text.Add($"    public_key: {Convert.ToBase64String(node.PublicKey.Span)}");
             text.Add($"    agreement_key: {Base64(node.EndToEndKeys.Agreement)}");
             text.Add($"    signature_key: {Base64(node.EndToEndKeys.Signature)}");
-            if (node.Warden is not { } warden) continue;
-            text.Add($"    warden:");
+            if (node.Attester is not { } warden) continue;
+            text.Add($"    {(node.Warden is null ? "start_warden" : "warden")}:");
             text.Add($"      public_key: {Convert.ToBase64String(warden.PublicKey.Span)}");
             text.Add($"      agreement_key: {Base64(warden.EndToEndKeys.Agreement)}");
             text.Add($"      signature_key: {Base64(warden.EndToEndKeys.Signature)}");

@@ -117,11 +117,12 @@ internal sealed class DomainPlan
     /// <exception cref="ArgumentOutOfRangeException">The numbers of nodes do not allow f.</exception>
     public DomainDescription Describe(
         Func<string, (byte[], NodePublicKeys)> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens,
-        ReleasePolicy? releases = null)
+        ReleasePolicy? releases = null, IReadOnlyDictionary<string, WardenKeys?>? startWardens = null)
     {
         var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys(node.Id)) with
         {
             Warden = wardens.FirstOrDefault(warden => warden.Id == node.Id)?.Keys,
+            StartWarden = startWardens?.GetValueOrDefault(node.Id),
         }).Select(_options.Placement.Place).ToList();
         return new(
             _options.Name,

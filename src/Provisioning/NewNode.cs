@@ -40,7 +40,8 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     {
         ArgumentNullException.ThrowIfNull(old);
         var keys = NodeKeys.Create();
-        var made = new NewNode(old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public }, keys, nodeText);
+        var node = old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public, StartWarden = null };
+        var made = new NewNode(node, keys, nodeText);
         return old.Warden is null ? made : made.WithWarden();
     }
 

@@ -43,6 +43,17 @@ public sealed class FoundingTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Only_a_machine_that_offers_a_start_warden_gets_one()
+    {
+        await Joiner.JoinAsync(_tokens["edge1"], At("edge1"), offersWarden: true, _time, _ => false, default);
+        await FoundAsync();
+        var node = Assert.Single(DomainDescription.Load(At("dom/domain.yaml")).Domain!.Nodes, node => node.Attester is not null);
+        Assert.Equal(("edge1", null), (node.Id, node.Warden));
+        Assert.NotEqual(node.EndToEndKeys, node.StartWarden!.EndToEndKeys);
+        Assert.Equal(At($"edge1/{StartWardenFiles.OfferedKey}"), Assert.Single(Files().Keys, file => file.Contains("start-warden")));
+    }
+
+    [Fact]
     public async Task A_missing_machine_is_named_and_only_its_expired_token_is_replaced()
     {
         foreach (var id in _tokens.Keys.Except(["edge1"])) Assert.Equal(JoinOutcome.Waiting, (await JoinAsync(_tokens[id], id)).Outcome);
@@ -53,7 +64,7 @@ public sealed class FoundingTests : IAsyncLifetime
         await StopAsync();
         await FailAsync(_tokens["edge1"], "edge1", "The token expired at");
         var reason = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var waiting = Joiner.JoinAsync(_tokens["core1"], At("core1"), _time, Report, default);
+        var waiting = Joiner.JoinAsync(_tokens["core1"], At("core1"), offersWarden: false, _time, Report, default);
         Assert.Contains("run it again", await reason.Task.WaitAsync(Wait.Hang), StringComparison.Ordinal);
 
         var renewed = Assert.Single(await RestartAsync(Options)).Value;
@@ -124,7 +135,8 @@ public sealed class FoundingTests : IAsyncLifetime
         Assert.Equal("", await _running[0].WaitAsync(default).WaitAsync(Wait.Hang));
     }
 
-    private Task<JoinResult> JoinAsync(JoinToken token, string name) => Joiner.JoinAsync(token, At(name), _time, _ => false, default);
+    private Task<JoinResult> JoinAsync(JoinToken token, string name) =>
+        Joiner.JoinAsync(token, At(name), offersWarden: false, _time, _ => false, default);
 
     private async Task FailAsync(JoinToken token, string name, string message)
     {

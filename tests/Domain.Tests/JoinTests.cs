@@ -155,7 +155,8 @@ public sealed class JoinTests : IAsyncLifetime, IDisposable
         return new(certificate.ExportCertificatePem(), DomainText.Of(next), null, null);
     }
 
-    private Task<JoinResult> JoinAsync(JoinToken token, string name) => Joiner.JoinAsync(token, _made.At(name), _time, _ => true, default);
+    private Task<JoinResult> JoinAsync(JoinToken token, string name) =>
+        Joiner.JoinAsync(token, _made.At(name), offersWarden: false, _time, _ => true, default);
 
     private async Task<string> FailAsync(JoinToken token)
     {

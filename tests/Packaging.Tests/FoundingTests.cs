@@ -8,7 +8,7 @@ namespace Massif.Packaging.Tests;
 public sealed class FoundingTests(Packages packages)
 {
     private const string Page = "operate/install.md", Install = "Install from the repository";
-    private const string Processes = "systemctl show -P MainPID 'massif-*@*.service' | sort";
+    private const string Processes = "systemctl show -P MainPID 'massif-'{core,edge,gateway,console}'@*.service' | sort";
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "apt-ftparchive")]
     public async Task One_line_on_each_machine_founds_a_working_domain()
@@ -105,7 +105,11 @@ public sealed class FoundingTests(Packages packages)
         var owners = new Dictionary<string, string>();
         foreach (var (address, machine) in network.Machines)
         {
-            var files = await machine.RunAsync("grep -rlZ 'PRIVATE KEY-' /etc/massif /root /var/lib /tmp | xargs -0 cat");
+            var files = await machine.RunAsync("""
+                test -z "$(grep -rls 'PRIVATE KEY-' /etc/massif/nodes /etc/massif/start-wardens)"
+                grep -rlZ 'PRIVATE KEY-' /etc/massif /root /var/lib /tmp | xargs -0r cat
+                find /etc/massif -name key.pem.host.cred -exec systemd-creds decrypt --name=host-key.pem {} - ';'
+                """);
             var keys = Regex.Matches(files, "PRIVATE KEY-+([^-]+)-+END").Select(match => match.Groups[1].Value).ToHashSet();
             Assert.NotEmpty(keys);
             Assert.All(keys, key => Assert.True(owners.TryAdd(key, address), $"{address} has a private key of {owners[key]}"));

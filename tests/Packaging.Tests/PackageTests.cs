@@ -31,7 +31,7 @@ public sealed class PackageTests(Packages packages)
         [
             "/massif-core@.service", "/massif-agent.service", "/massif.fish", "/massif.1", "/massif-search.1", "/docs/operate/install.md",
             "/monitoring/prometheus/alerts.yaml", "/THIRD-PARTY-NOTICES", "/libduckdb.so", "librdkafka.so", "/Massif.WebConsole.dll",
-            "/massif-refresh@.timer", "/refresh.sh", "/massif-simulate.dll", "/massif-bench.dll",
+            "/massif-refresh@.timer", "/refresh.sh", "/massif-simulate.dll", "/massif-bench.dll", "/massif-attest@.service",
         ];
         foreach (var (pattern, list) in formats)
         {

@@ -45,7 +45,8 @@ public sealed class SystemdTests(Packages packages)
         var units = await machine.RunAsync(Active);
         foreach (var file in Directory.GetFiles(Path.Combine(Checkout.Root, "packaging", "systemd")))
         {
-            if (Path.GetFileNameWithoutExtension(file) is not "massif-warden@" and var unit) // See WardenUnitTests.
+            // WardenUnitTests and JoinDefaultsTests run those two.
+            if (Path.GetFileNameWithoutExtension(file) is not ("massif-warden@" or "massif-attest@") and var unit)
                 Assert.Contains(unit, units, StringComparison.Ordinal);
         }
 

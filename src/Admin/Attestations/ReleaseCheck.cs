@@ -13,7 +13,7 @@ internal sealed class ReleaseCheck : IDomainCheck
     /// <inheritdoc />
     public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
-        var warded = domain.Description.Members.Where(node => node.Warden is not null).ToList();
+        var warded = domain.Description.Members.Where(node => node.Attester is not null).ToList();
         if (warded.Count == 0) return [Finding.Ok("no node has a warden, so none is attested")];
         if (await AttestClient.ReadAsync(domain.Client, cancel) is not { } latest)
             return [Finding.NotDone("fewer than f + 1 cores returned the same attestations")];
@@ -31,8 +31,11 @@ internal sealed class ReleaseCheck : IDomainCheck
     private static Finding Judge(DomainNode node, Attestation? latest, DomainDescription domain) => latest switch
     {
         { Started: null } => Finding.Problem($"{node.Id}: {latest.Describe()}", $"read the log of the warden of {node.Id}"),
-        { Started: { } start } when ReleaseChange.WhyExcluded(start, domain.Releases) is { } reason => Finding.Problem(
-            $"{node.Id} runs {start.Version}, but {reason}", "upgrade the node, or allow the release with: massif release allow"),
+        // Its keys are registered before the machine can tell whether it reaches the cores.
+        null when node.Warden is null => Finding.Ok($"{node.Id} is not attested: its start warden has never reached the cores"),
+        { Started: { } start } when node.Warden is not null && ReleaseChange.WhyExcluded(start, domain.Releases) is { } reason =>
+            Finding.Problem(
+                $"{node.Id} runs {start.Version}, but {reason}", "upgrade the node, or allow the release with: massif release allow"),
         not null when latest.KeyEpoch >= node.Since => Finding.Ok($"{node.Id}: {latest.Describe()}"),
         _ => Finding.Warning($"{node.Id}: no start with its current keys is attested", $"make sure that the warden of {node.Id} runs"),
     };

@@ -22,6 +22,9 @@ internal sealed class NodeBackup(IBackupFiles files, DomainDescription domain)
     /// <summary>Gets the age recipients; empty for a backup that is not encrypted.</summary>
     public IReadOnlyList<PublicKey> Recipients { get; init; } = [];
 
+    /// <summary>Gets a function that returns the plain form of a <see cref="HostCredential"/>; null if it cannot.</summary>
+    public Func<string, byte[]?> Decrypt { get; init; } = _ => null;
+
     /// <summary>Writes the backup.</summary>
     /// <param name="withSpool">Whether to add a copy of the spool of an edge.</param>
     /// <param name="destination">The archive.</param>
@@ -47,14 +50,7 @@ internal sealed class NodeBackup(IBackupFiles files, DomainDescription domain)
             foreach (var (path, _) in spool?.Files ?? []) written.Add(Add(archive, NameOf(path), spool!.Read(path)));
         }
 
-        foreach (var path in files.Paths)
-        {
-            // A key that systemd has decrypted goes only into an encrypted backup.
-            var source = Recipients.Count == 0 ? path : KeyCredential.ResolveMissing(path);
-            var suffix = !File.Exists(source) && File.Exists(path + KeyCredential.Suffix) ? KeyCredential.Suffix : "";
-            written.Add(Add(archive, NameOf(path) + suffix, File.ReadAllBytes(source + suffix)));
-        }
-
+        foreach (var (path, contents) in files.Paths.SelectMany(ReadForms)) written.Add(Add(archive, NameOf(path), contents));
         var manifest = new BackupManifest
         {
             Format = BackupManifest.FormatVersion,
@@ -70,6 +66,22 @@ internal sealed class NodeBackup(IBackupFiles files, DomainDescription domain)
         };
         Add(archive, BackupManifest.EntryName, manifest.ToJson());
         return manifest;
+    }
+
+    /// <summary>Returns a file, or the encrypted forms of a key.</summary>
+    private IEnumerable<(string Path, byte[] Contents)> ReadForms(string path)
+    {
+        // Encryption by default must not tie backups to their machine. A key that was encrypted by hand goes only into an encrypted one.
+        if (HostCredential.Replaces(path))
+        {
+            var byHand = path + KeyCredential.Suffix;
+            if ((Recipients.Count > 0 || !File.Exists(byHand)) && Decrypt(path) is { } plain) return [(path, plain)];
+            return new[] { path + HostCredential.Suffix, byHand }.Where(File.Exists).Select(form => (form, File.ReadAllBytes(form)));
+        }
+
+        var source = Recipients.Count == 0 ? path : KeyCredential.ResolveMissing(path);
+        var suffix = !File.Exists(source) && File.Exists(path + KeyCredential.Suffix) ? KeyCredential.Suffix : "";
+        return [(path + suffix, File.ReadAllBytes(source + suffix))];
     }
 
     private string NameOf(string path)

@@ -68,7 +68,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         string? settings;
         using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
         {
-            var plan = Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error);
+            var plan = Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, null, out var error);
             settings = (plan ?? throw Failure.Invalid(error)).Settings;
         }
 
@@ -110,7 +110,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
     {
         await session.CatchUpAsync(cancel);
         var error = "The public keys are malformed.";
-        if (keys.Import(Role) is not { } imported || Plan(keys.Tls, imported, out error) is not var (next, settings))
+        var warden = PartnerChange.Exists(session, Id) ? null : keys.ImportStartWarden(session.Domain.FeatureLevel);
+        if (keys.Import(Role) is not { } imported || Plan(keys.Tls, imported, warden, out error) is not var (next, settings))
         {
             await invitation.RejectAsync(error);
             throw Failure.NotDone(error);
@@ -148,7 +149,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
     }
 
     /// <summary>Returns the next description with these keys, and a node's settings; null if there is an error.</summary>
-    private (DomainDescription Next, string? Settings)? Plan(byte[] tls, NodePublicKeys keys, out string error)
+    private (DomainDescription Next, string? Settings)? Plan(byte[] tls, NodePublicKeys keys, WardenKeys? startWarden, out string error)
     {
         if (options.IsWarden) return PlanWarden(new(tls, keys), out error);
         var domain = session.Domain;
@@ -158,7 +159,9 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             : options.Replace && node?.Role != options.Role ? $"The domain has no {Role} {Id} to replace."
             : "";
         if (error.Length > 0) return null;
-        var plan = options.Role is { } role ? PlanNode(role, node, tls, keys, ref error) : PlanOperator(keys.Signature, ref error);
+        var plan = options.Role is { } role
+            ? PlanNode(role, node, tls, keys, startWarden, ref error)
+            : PlanOperator(keys.Signature, ref error);
         if (plan is var (next, _)) error = string.Join(" ", DomainChange.Errors(domain, next));
         return error.Length > 0 ? null : plan;
     }
@@ -203,7 +206,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.AllOperators(), added]), settings);
     }
 
-    private (DomainDescription, string?)? PlanNode(NodeRole role, DomainNode? old, byte[] tls, NodePublicKeys keys, ref string error)
+    private (DomainDescription, string?)? PlanNode(
+        NodeRole role, DomainNode? old, byte[] tls, NodePublicKeys keys, WardenKeys? startWarden, ref string error)
     {
         var domain = session.Domain;
         var (node, settings) = (old, old is null ? null : session.Directory.NodeText(Id));
@@ -223,8 +227,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             error = "A single core can only grow to four at once. Use \"massif domain add core\", then invite each with --replace.";
         if (error.Length > 0) return null;
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
-        // An invitation carries no keys of a warden.
-        node = node with { Host = old?.Host, Site = old?.Site, Cluster = old?.Cluster, Warden = null };
+        // A warden that renews the node needs an invitation of its own.
+        node = node with { Host = old?.Host, Site = old?.Site, Cluster = old?.Cluster, Warden = null, StartWarden = startWarden };
         node = TenantChange.Assign(session, old is null ? node : node with { Tenant = old.Tenant, Serves = old.Serves },
             options.Tenants);
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);

@@ -24,6 +24,9 @@ internal static class PartnerChange
             throw Failure.Invalid("Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
         if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) throw Failure.Invalid($"{id} is not an edge of this domain.");
         if (session.Domain.Find(id)!.Warden is not null) throw Failure.Invalid($"{id} has a warden, which supervises only one machine.");
+        if (session.Domain.Find(id)!.StartWarden is not null)
+            throw Failure.Invalid(
+                $"{id} has a start warden, which attests only one machine. Run first: massif domain remove {id} --warden");
         var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
         if (!File.Exists(Path.Combine(first, "node.yaml")))
             throw Failure.Invalid($"{first} is missing: this command works in the directory that massif init created.");

@@ -35,7 +35,7 @@ internal static class WardenChange
     /// <summary>Returns the next description, in which a node has a warden. If no release is allowed yet, it allows this one.</summary>
     public static DomainDescription Next(DomainSession session, string id, WardenKeys keys)
     {
-        var node = session.Domain.Find(id)! with { Warden = keys };
+        var node = session.Domain.Find(id)! with { Warden = keys, StartWarden = null };
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
         if (next.Releases is null)
         {
@@ -53,10 +53,12 @@ internal static class WardenChange
     /// <summary>Removes a warden, and keeps its node.</summary>
     public static async Task<ChangeResult> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
     {
-        if (session.Domain.Find(id) is not { Warden: not null } node) throw Failure.Invalid($"The domain has no node {id} with a warden.");
-        node = node with { Warden = null };
+        if (session.Domain.Find(id) is not { Attester: not null } old) throw Failure.Invalid($"The domain has no node {id} with a warden.");
+        var node = old with { Warden = null, StartWarden = null };
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
-        var note = $"Now stop the warden and start {id} itself: {LocalNodes.StartCommand(session.Home, node)}";
+        var note = old.Warden is null
+            ? $"{id} keeps running. To stop verifying it at once, delete {StartWardenFiles.HomeOf(id)} on its machine."
+            : $"Now stop the warden and start {id} itself: {LocalNodes.StartCommand(session.Home, node)}";
         return await new DomainChange(session, yes).RunAsync(next, [], note, cancel);
     }
 }

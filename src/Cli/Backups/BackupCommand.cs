@@ -75,7 +75,7 @@ internal static class BackupCommand
                 $"WARNING: this backup expires at the next renewal of {files.Id}. Back up its warden instead (docs/operate/backup.md).");
         }
 
-        var backup = new NodeBackup(files, domain) { Recipients = recipients };
+        var backup = new NodeBackup(files, domain) { Recipients = recipients, Decrypt = key => Decrypt(key, console.Error) };
         if (file == StandardOutput)
         {
             using var output = Console.OpenStandardOutput();
@@ -86,6 +86,19 @@ internal static class BackupCommand
         if (File.Exists(file) || Directory.Exists(file)) throw Failure.Invalid($"{file} exists; nothing was changed");
         Explain(WriteFile(backup, withSpool, file), file, json, recipients.Length > 0, console.Output);
         return ExitCodes.Ok;
+    }
+
+    private static byte[]? Decrypt(string keyFile, TextWriter error)
+    {
+        try
+        {
+            return System.Text.Encoding.ASCII.GetBytes(KeyEncryption.DecryptAsync(keyFile).GetAwaiter().GetResult());
+        }
+        catch (IOException)
+        {
+            error.WriteLine($"WARNING: cannot decrypt {keyFile}, so this backup works only on this machine. Run the command as root.");
+            return null;
+        }
     }
 
     private static (IBackupFiles Files, DomainDescription Domain) LoadNode(string file)

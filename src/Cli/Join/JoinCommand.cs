@@ -24,6 +24,8 @@ internal static class JoinCommand
         };
         var wait = new Option<bool>("--wait") { Description = "With --install, wait for a new domain's other machines in the foreground." };
         var confirmed = new Option<bool>("--confirmed") { Description = "On a second run, state that the domain has accepted the keys." };
+        var noEncrypt = new Option<bool>("--no-encrypt") { Description = "With --install, leave the node's keys in a plain file." };
+        var noWarden = new Option<bool>("--no-warden") { Description = "With --install, add no warden that verifies the node's starts." };
         var command = new Command(
             "join",
             "Join a domain with a single-use token. The command generates private keys, which never leave this machine, and receives " +
@@ -33,7 +35,7 @@ internal static class JoinCommand
             "1: Joining failed or is unconfirmed, or the unit does not run.\n2: Invalid arguments.\n" +
             "6: The directory is complete, and the change is a proposal that needs more signatures.")
         {
-            token, directory, install, replace, wait, confirmed,
+            token, directory, install, replace, wait, confirmed, noEncrypt, noWarden,
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -44,11 +46,13 @@ internal static class JoinCommand
             try
             {
                 read = JoinToken.Parse(text == "-" ? await Console.In.ReadLineAsync(cancel) ?? "" : text);
-                var installer = parse.GetValue(install) ? new JoinInstaller(read, terminal) : null;
+                var installer = parse.GetValue(install)
+                    ? new JoinInstaller(read, terminal) { Encrypts = !parse.GetValue(noEncrypt), AddsWarden = !parse.GetValue(noWarden) }
+                    : null;
                 home = installer is null ? home! : await installer.PrepareAsync(parse.GetValue(replace));
                 var waits = installer is null || parse.GetValue(wait);
                 if (parse.GetValue(confirmed)) Joiner.Confirm(read, home);
-                var result = await Joiner.JoinAsync(read, home, TimeProvider.System, KeepsWaiting, cancel);
+                var result = await Joiner.JoinAsync(read, home, installer?.OffersWarden is true, TimeProvider.System, KeepsWaiting, cancel);
                 var code = result.Outcome == JoinOutcome.Waiting ? ExitCodes.Ok : Print(parse, read, home, result, installer is not null);
                 if (installer is not null && code == ExitCodes.Ok)
                     await (result.Outcome == JoinOutcome.Waiting ? installer.DetachAsync() : installer.StartAsync(home, cancel));

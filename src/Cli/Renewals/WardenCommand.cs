@@ -23,6 +23,7 @@ internal static class WardenCommand
             "node is in use.\n5: The warden was removed from the domain or replaced.")
         {
             file, systemd, withInput, WardenStatusCommand.Create(), WardenRenewCommand.Create(),
+            StartWardenCommands.CreateVerify(), StartWardenCommands.CreateAttest(),
         };
         command.SetAction((parse, cancel) => parse.GetValue(file) is { Length: > 0 } path
             ? RunAsync(parse, path, parse.GetValue(systemd) ? DriverKind.Systemd : DriverKind.Process, parse.GetValue(withInput), cancel)

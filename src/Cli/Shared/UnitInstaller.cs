@@ -1,4 +1,5 @@
 using Massif.Admin;
+using Massif.Storage;
 using Massif.Warden;
 
 namespace Massif.Cli;
@@ -36,6 +37,20 @@ internal static class UnitInstaller
         }
 
         throw Failure.NotDone($"{unit} is enabled and started, but does not respond. See: journalctl -u {unit}");
+    }
+
+    /// <summary>Returns whether a unit is enabled or has a process.</summary>
+    public static async Task<bool> IsInServiceAsync(string unit) =>
+        await ShowAsync(unit, "UnitFileState") == "enabled" || await ShowAsync(unit, "MainPID") != "0";
+
+    /// <summary>Writes a drop-in with settings of the section <c>Service</c>, and makes systemd read it.</summary>
+    public static async Task AddSettingsAsync(string unit, string name, string settings)
+    {
+        var file = $"/etc/systemd/system/{unit}.service.d/{name}.conf";
+        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        AtomicFile.Write(file, $"# Written by massif join --install.\n[Service]\n{settings}\n");
+        await RunAsync("chmod", "644", file);
+        await RunAsync("systemctl", "daemon-reload");
     }
 
     /// <summary>Stops a unit, if it exists.</summary>

@@ -51,6 +51,8 @@ public static class DomainDifference
             Setting($"cluster of {node.Id}", known?.Cluster, node.Cluster);
             if (known?.Warden != node.Warden)
                 Setting($"warden of {node.Id}", known?.Warden is null ? null : "old keys", node.Warden is null ? null : "new keys");
+            var (old, keys) = (known?.StartWarden, node.StartWarden);
+            if (old != keys) Setting($"start warden of {node.Id}", old is null ? null : "old keys", keys is null ? null : "new keys");
         }
 
         return changes;

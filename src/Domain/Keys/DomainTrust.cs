@@ -122,7 +122,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         var node = domain.Find(id);
         var refusal = IsOperator(role, id) ? CheckOperator(certificate, id, isServer)
             : node is null ? LinkRefusal.UnknownNode
-            : role == WardenRole && node.Warden is { } warden ? CheckKey(certificate, warden.PublicKey.Span, isServer)
+            : role == WardenRole && node.Attester is { } warden ? CheckKey(certificate, warden.PublicKey.Span, isServer)
             : role != YamlMap.Word(node.Role) ? LinkRefusal.WrongRole
             : CheckKey(certificate, node.PublicKey.Span, isServer);
         if (refusal is null) identity = new(role, id, MayOnlyRead(role) ? null : node);

@@ -34,7 +34,7 @@ public static class KeyFingerprint
         return
         [
             .. domain.Members.Select(node => $"{node.Id}: {Of(node)}"),
-            .. domain.Members.Where(node => node.Warden is not null).Select(node => $"the warden of {node.Id}: {Of(node.Warden!)}"),
+            .. domain.Members.Where(node => node.Attester is not null).Select(node => $"the warden of {node.Id}: {Of(node.Attester!)}"),
             .. domain.AllOperators().Select(one => $"{one.Id}: {Of(one)}"),
             .. (domain.Releases?.Keys ?? []).Select(key => $"a release signer: {Of(Bytes(key))}"),
         ];

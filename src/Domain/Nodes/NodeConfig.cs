@@ -239,11 +239,12 @@ public sealed class NodeConfig : IDisposable
     {
         try
         {
-            return read(File.ReadAllText(file));
+            if (!KeyCredential.IsLocked(file)) return read(File.ReadAllText(file));
+            errors.Add(file, 0, "", KeyCredential.Explain(file));
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            errors.Add(file, 0, "", KeyCredential.IsLocked(file) ? KeyCredential.Explain(file) : "does not exist");
+            errors.Add(file, 0, "", "does not exist");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -138,7 +138,8 @@ public sealed class Founding : IAsyncDisposable
         });
         DomainOperator first = new(DomainMaker.OperatorId, OperatorRole.Admin, administrator);
         DomainOperator console = new(ConsoleId, OperatorRole.Console, keys[ConsoleId].Public.Signature);
-        return DomainText.Of(DomainPlan.For(_options).Describe(id => keys[id], [first, console], []));
+        var wardens = _guests.ToDictionary(guest => guest.Id, guest => guest.Keys?.ImportStartWarden(_options.FeatureLevel));
+        return DomainText.Of(DomainPlan.For(_options).Describe(id => keys[id], [first, console], [], startWardens: wardens));
     }
 
     private void CreateAuthority()

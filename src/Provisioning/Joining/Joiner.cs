@@ -41,14 +41,16 @@ public static class Joiner
     /// <summary>Generates keys, uses the token, and fills a directory. Continues an interrupted run with the same keys.</summary>
     /// <param name="token">The token.</param>
     /// <param name="directory">The directory.</param>
+    /// <param name="offersWarden">Whether to generate and offer the keys of a start warden too.</param>
     /// <param name="time">The clock.</param>
     /// <param name="keepsWaiting">Gets each new reason to wait for the founding of a domain, and returns whether to wait.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="JoinException">It failed. New keys are kept only if the inviter may have accepted them.</exception>
     public static async Task<JoinResult> JoinAsync(
-        JoinToken token, string directory, TimeProvider time, Func<string, bool> keepsWaiting, CancellationToken cancel)
+        JoinToken token, string directory, bool offersWarden, TimeProvider time, Func<string, bool> keepsWaiting, CancellationToken cancel)
     {
         var (file, keyFile) = (Path.Combine(directory, RecordFile), Path.Combine(directory, "key.pem"));
+        var wardenFile = Path.Combine(directory, StartWardenFiles.OfferedKey);
         var (record, name, isNew) = (JoinRecord.Read(file), NameOf(token), !Directory.Exists(directory));
         if (HasJoined(token, directory)) return record!.Result!;
         var isTaken = record is not null
@@ -66,8 +68,10 @@ public static class Joiner
         if (record is null || !keepsKeys)
         {
             var (keys, pem) = MakeKeys(JoinToken.IsClient(token.Role));
+            var (wardenKeys, wardenPem) = MakeKeys(isOperator: false);
             DomainFiles.MakeDirectory(directory);
-            record = new JoinRecord(name, keys).Write(file);
+            record = new JoinRecord(name, keys with { StartWarden = offersWarden ? wardenKeys : null }).Write(file);
+            if (offersWarden) AtomicFile.Write(wardenFile, wardenPem, isPrivate: true);
             AtomicFile.Write(keyFile, pem, isPrivate: true); // First, so that a full disk does not waste the token.
         }
 
@@ -92,6 +96,7 @@ public static class Joiner
                 if (!keepsKeys && (e is JoinException || !isSent))
                 {
                     File.Delete(keyFile);
+                    File.Delete(wardenFile);
                     File.Delete(file);
                     if (isNew) Directory.Delete(directory);
                 }

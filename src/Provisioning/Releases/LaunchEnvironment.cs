@@ -33,12 +33,18 @@ public sealed class LaunchEnvironment(Func<string, string?> read, string preload
     /// <summary>Gets the environment of this process and machine.</summary>
     public static LaunchEnvironment Current { get; } = new(Environment.GetEnvironmentVariable, "/etc/ld.so.preload");
 
-    internal Dictionary<string, string> Build(IEnumerable<string> passed, List<string> errors)
+    /// <summary>Returns an error for each library that the dynamic linker preloads.</summary>
+    public IEnumerable<string> FindPreloads()
     {
         foreach (var name in Preloads)
-            if (!string.IsNullOrWhiteSpace(read(name))) errors.Add($"{name} preloads {read(name)}");
+            if (!string.IsNullOrWhiteSpace(read(name))) yield return $"{name} preloads {read(name)}";
         foreach (var line in File.Exists(preloadFile) ? File.ReadLines(preloadFile) : [])
-            if (line.Split('#')[0].Trim() is { Length: > 0 } library) errors.Add($"{preloadFile} preloads {library}");
+            if (line.Split('#')[0].Trim() is { Length: > 0 } library) yield return $"{preloadFile} preloads {library}";
+    }
+
+    internal Dictionary<string, string> Build(IEnumerable<string> passed, List<string> errors)
+    {
+        errors.AddRange(FindPreloads());
         var variables = new Dictionary<string, string>(Fixed);
         foreach (var name in passed)
         {

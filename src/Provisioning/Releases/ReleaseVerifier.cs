@@ -41,7 +41,23 @@ public static class ReleaseVerifier
             if (failures.Count == 0) return (null, [$"{root} has no signed list of its files; run: massif release sign"]);
             // The list that is closest to the installation explains best what is wrong.
             var errors = failures.MinBy(failure => (failure.Distance, failure.Errors.Count)).Errors;
-            return (null, errors.Count > ErrorsMax ? [.. errors[..ErrorsMax], $"{errors.Count - ErrorsMax} more files differ"] : errors);
+            return (null, Shorten(errors));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return (null, [error.Message]);
+        }
+    }
+
+    /// <summary>Compares an installation with its own list, signed or not. The list is null if and only if there are errors.</summary>
+    public static (ReleaseList? List, IReadOnlyList<string> Errors) VerifyInstalled(string directory)
+    {
+        try
+        {
+            var root = InstalledFiles.RootOf(directory);
+            if (ReleaseList.Load(root) is not { } list) return (null, [$"{root} has no {ReleaseList.FileName}"]);
+            var differences = new InstalledFiles(root, list.FollowsLinks).Compare(list);
+            return differences.Count == 0 ? (list, []) : (null, Shorten(differences));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -59,6 +75,9 @@ public static class ReleaseVerifier
             .Select(one => one.Error).ToList();
         return errors.Contains(null) ? null : errors[0];
     }
+
+    private static List<string> Shorten(List<string> errors) =>
+        errors.Count > ErrorsMax ? [.. errors[..ErrorsMax], $"{errors.Count - ErrorsMax} more files differ"] : errors;
 
     private static IEnumerable<SignedList> ListsOf(string root, ReleasePolicy policy, string? wardenDirectory)
     {

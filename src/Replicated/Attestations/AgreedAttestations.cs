@@ -73,7 +73,7 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
     protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
         _state = state.IsEmpty ? new(0, []) : json.Read<State>(state);
 
-    private static string? WardenOf(DomainNode node) => node.Warden is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
+    private static string? WardenOf(DomainNode node) => node.Attester is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
 
     private Account? AccountOf(Post post) => Warded.FirstOrDefault(account => account.Latest.Node == post.Node.Id);
 

@@ -2,7 +2,7 @@ using Massif.Domain;
 
 namespace Massif.Warden;
 
-/// <summary>Encrypts the keys of a renewed core with <c>systemd-creds</c>. The plaintext passes only through pipes.</summary>
+/// <summary>Encrypts the keys of nodes with <c>systemd-creds</c>. The plaintext passes only through pipes.</summary>
 internal static class SystemdCredentials
 {
     public const string FileName = Name + KeyCredential.Suffix;
@@ -13,9 +13,12 @@ internal static class SystemdCredentials
     public static bool IsEncrypted(string keys) => keys is [not '-', ..];
 
     // By default, a credential is bound to PCR 7, which changes with every update of the Secure Boot databases.
-    public static Task<string> EncryptAsync(string pem) => RunAsync(pem, "encrypt", "--tpm2-pcrs=");
+    public static Task<string> EncryptAsync(string pem) => RunAsync(pem, Name, "encrypt", "--tpm2-pcrs=");
 
-    public static Task<string> DecryptAsync(string credential) => RunAsync(credential, "decrypt");
+    public static Task<string> DecryptAsync(string credential, string name = Name) => RunAsync(credential, name, "decrypt");
+
+    /// <summary>Encrypts without the TPM, so that an image of the disk still works on other hardware.</summary>
+    public static Task<string> EncryptForHostAsync(string pem, string name) => RunAsync(pem, name, "encrypt", "--with-key=host");
 
     /// <summary>Throws an <see cref="IOException"/> if credentials do not work on this machine.</summary>
     public static async Task CheckAsync()
@@ -26,14 +29,17 @@ internal static class SystemdCredentials
     /// <summary>Returns the lines of a unit that load a node's encrypted key; empty if it has none.</summary>
     public static string SettingFor(string nodeDirectory)
     {
-        var file = new FileInfo(Path.Combine(nodeDirectory, FileName));
-        // systemd reads it as root, so a link could get the node its warden's key.
-        if (file.LinkTarget is not null) throw new IOException($"{file.FullName} must not be a symbolic link");
+        var key = Path.Combine(nodeDirectory, Name);
+        var file = new FileInfo(key + KeyCredential.Suffix);
+        // systemd reads them as root, so a link could get the node its warden's key.
+        if (Array.Find([file, new(key + HostCredential.Suffix)], one => one.LinkTarget is not null) is { } link)
+            throw new IOException($"{link.FullName} must not be a symbolic link");
+        var ofHost = HostCredential.Replaces(key) ? HostCredential.SettingsFor(key) + "\n" : "";
         // Early versions of systemd cannot reach the TPM under PrivateDevices= without DeviceAllow=.
-        return file.Exists ? $"LoadCredentialEncrypted={Name}:{file.FullName}\nDeviceAllow=/dev/tpmrm0 rw" : "";
+        return ofHost + (file.Exists ? $"LoadCredentialEncrypted={Name}:{file.FullName}\nDeviceAllow=/dev/tpmrm0 rw" : "");
     }
 
     // A transient unit, so that the warden's own needs no access to the TPM or to /var/lib/systemd.
-    private static Task<string> RunAsync(string input, params string[] command) => Subprocess.CallAsync(
-        new("systemd-run", ["--quiet", "--pipe", "--wait", "--collect", "systemd-creds", .. command, $"--name={Name}", "-", "-"]), input);
+    private static Task<string> RunAsync(string input, string name, params string[] command) => Subprocess.CallAsync(
+        new("systemd-run", ["--quiet", "--pipe", "--wait", "--collect", "systemd-creds", .. command, $"--name={name}", "-", "-"]), input);
 }

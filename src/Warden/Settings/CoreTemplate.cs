@@ -18,7 +18,7 @@ internal static class CoreTemplate
             errors.Add(path, 0, "", "is a link or a mount point, which a renewal cannot replace; put the parent directory on that disk");
         foreach (var file in new[] { home, warden.Template }.Select(one => Path.Combine(one, MemberList.FileName)).Where(File.Exists))
             if (MemberList.Load(file, errors)?.Members.Count > 0) errors.Add(file, 0, "", MemberList.NoWarden);
-        if (Path.Combine(home, "key.pem" + KeyCredential.Suffix) is var credential && File.Exists(credential) && !warden.EncryptKeys)
+        if (WardenOptions.EncryptedKeyIn(home) is { } credential && !warden.EncryptKeys)
             errors.Add(credential, 0, "", "a renewal would replace it with a plain key.pem; set encrypt_keys: true in warden.yaml");
     }
 

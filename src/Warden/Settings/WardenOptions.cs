@@ -44,17 +44,19 @@ internal sealed record WardenOptions(
         var home = Path.GetDirectoryName(Path.GetFullPath(file))!;
         var driver = map.Enum<DriverKind>("driver", defaultDriver);
         if (driver != DriverKind.Program) map.Refuse("program", "is only valid with driver: program");
+        var (id, node) = (map.Name("id"), FullPath("node"));
+        var isEncrypted = driver == DriverKind.Systemd && EncryptedKeyIn(node) is not null;
         var options = new WardenOptions(
             home,
-            map.Name("id"),
-            FullPath("node"),
+            id,
+            node,
             driver,
             driver == DriverKind.Program ? FullPath("program") : null,
             FullPath("release", ReleaseSigner.RunningDirectory),
             map.Has("pass_environment") ? [.. map.List("pass_environment", 0, 64).Select(Variable)] : [],
             (int)map.Integer("keep_instances", 0, 100, 2))
         {
-            EncryptKeys = map.Flag("encrypt_keys", false),
+            EncryptKeys = map.Flag("encrypt_keys", isEncrypted),
         };
         if (options.EncryptKeys && driver != DriverKind.Systemd) map.Error("encrypt_keys", "is only valid with driver: systemd");
         if (map.Text("images", "") != "") options = options with { Images = FullPath("images") };
@@ -75,6 +77,10 @@ internal sealed record WardenOptions(
             return name;
         }
     }
+
+    /// <summary>Returns the file with a node's encrypted key; null if it has none.</summary>
+    public static string? EncryptedKeyIn(string node) =>
+        Array.Find([$"{node}/key.pem{KeyCredential.Suffix}", $"{node}/key.pem{HostCredential.Suffix}"], File.Exists);
 
     /// <summary>Returns whether a full path is a directory or lies below it.</summary>
     public static bool Contains(string directory, string path) =>
