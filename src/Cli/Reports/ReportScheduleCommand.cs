@@ -25,7 +25,12 @@ internal sealed class ReportScheduleCommand
         HelpName = "HH:MM",
     };
 
-    private readonly Option<string> _format = new("--format") { Description = "The format of the file. Default: html.", HelpName = "FORMAT" };
+    private readonly Option<string> _format = new("--format")
+    {
+        Description = "The format of the file. Default: html.",
+        HelpName = "FORMAT",
+    };
+
     private readonly Option<string> _output = new("--output")
     {
         Description = "The mail output that sends it.",
