@@ -33,13 +33,6 @@ public readonly record struct Quorums
     /// <summary>Gets n − f − k: this many replicas always answer.</summary>
     public int Available => Replicas - Faults - Recovering;
 
-    /// <summary>Gets ⌈(n + 2f + 1) / 2⌉, the masking quorum: any two sets of this size have f + 1 correct replicas in common.</summary>
-    /// <remarks>Unsigned data needs it. Four replicas cannot mask a fault, so registers sign and use <see cref="Intersecting"/>.</remarks>
-    public int Masking => (Replicas / 2) + Faults + 1;
-
-    /// <summary>Gets whether a masking quorum always responds: n ≥ 4f + 2k + 1.</summary>
-    public bool CanMask => Masking <= Available;
-
     /// <summary>Returns whether n replicas tolerate f Byzantine and k recovering ones: n ≥ 3f + 2k + 1.</summary>
     public static bool Fit(int replicas, int faults, int recovering) =>
         faults >= 0 && recovering >= 0 && replicas >= (3 * faults) + (2 * recovering) + 1;

@@ -58,18 +58,6 @@ public sealed class RegisterTests
         Assert.False(Linearizability.Holds([write with { End = 2 }, new(true, new(1, 0, 0), "fenced", 3, 4)]));
     }
 
-    [Theory]
-    [InlineData(4, 1, 3, 4, false)]
-    [InlineData(5, 1, 4, 4, true)]
-    [InlineData(7, 2, 5, 6, false)]
-    [InlineData(8, 2, 6, 7, false)]
-    [InlineData(9, 2, 6, 7, true)]
-    public void Masking_needs_more_replicas_than_dissemination(int n, int f, int dissemination, int masking, bool canMask)
-    {
-        var quorums = Quorums.For(n, f);
-        Assert.Equal((dissemination, masking, canMask), (quorums.Intersecting, quorums.Masking, quorums.CanMask));
-    }
-
     [Fact]
     public void A_quorum_that_agrees_needs_no_write_back_and_no_signature_check()
     {
