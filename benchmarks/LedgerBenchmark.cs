@@ -2,11 +2,12 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Ledger;
 
 namespace Massif.Benchmarks;
 
-/// <summary>The throughput of a ledger channel, and the time from a line to its verified proof.</summary>
+/// <summary>The throughput of a ledger channel, and the time from a line or a request to a verified proof.</summary>
 internal static class LedgerBenchmark
 {
     /// <summary>The name on the command line.</summary>
@@ -16,6 +17,7 @@ internal static class LedgerBenchmark
     private const int MaxSlices = 10; // More would exceed the default quota of a source.
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100), StallTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan OrderPollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Measures from the first byte until every core can sign a tree with all entries, then proofs without load.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
@@ -33,13 +35,15 @@ internal static class LedgerBenchmark
         var measured = Measurement.Between(before, await domain.UsedAsync(), events, rate);
 
         using var client = new OperatorClient(domain);
-        var (ledger, times) = (new LedgerClient(client.Voting, domain.Domain), new List<double>());
-        for (var round = 0; round < run.Slices; round++) times.Add(await ProveAsync(ledger, connections.Sockets[0], round, cancel));
+        var (ledger, times) = (new LedgerClient(client.Voting, domain.Domain), new List<ProofTimes>());
+        for (var round = 0; round < run.Slices; round++)
+            times.Add(await ProveAsync(client.Voting, ledger, connections.Sockets[0], round, cancel));
         return
         [
             BenchRow.OfNodes(
                 $"{Name}: individual entries", measured, run.Machine.Tcp * events / load.Bytes, "loopback TCP", domain.Memory()),
-            BenchRow.OfTime($"{Name}: line to verified proof, slowest", times.Max()),
+            BenchRow.OfTime($"{Name}: line to verified proof, slowest", times.Max(one => one.FromLine)),
+            BenchRow.OfTime($"{Name}: request to verified proof, slowest", times.Max(one => one.FromRequest)),
         ];
     }
 
@@ -60,23 +64,32 @@ internal static class LedgerBenchmark
         return true;
     }
 
-    /// <summary>Sends a line directly after a seal, the worst case, and returns the milliseconds until it is proved.</summary>
-    private static async Task<double> ProveAsync(LedgerClient ledger, Socket edge, int round, CancellationToken cancel)
+    /// <summary>Sends a line directly after a seal, the worst case, and asks for its proof as soon as a block is open.</summary>
+    private static async Task<ProofTimes> ProveAsync(
+        VotingClient cores, LedgerClient ledger, Socket edge, int round, CancellationToken cancel)
     {
         var (size, marker) = ((await ledger.GetCheckpointAsync(cancel)).Head.Size, FormattableString.Invariant($"prove this line {round}"));
-        var watch = Stopwatch.StartNew();
+        var sent = Stopwatch.StartNew();
         await edge.SendAsync(Encoding.ASCII.GetBytes($"<13>1 - host app - - - {marker}\n"), cancel);
-        for (; watch.Elapsed < StallTimeout; await Task.Delay(PollInterval, cancel))
+        for (; sent.Elapsed < StallTimeout; await Task.Delay(OrderPollInterval, cancel))
         {
-            var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+            if (!((await cores.QueryAsync(LedgerApi.Status, new(), cancel))?.CoveringSize > size)) continue;
+            var requested = Stopwatch.StartNew();
+            var checkpoint = await ledger.GetCheckpointAsync(cancel);
+            var reader = await ledger.OpenAsync(checkpoint, cancel);
             await foreach (var entry in reader.ReadAsync(size, leaf => leaf.Kind == LeafKind.Event, cancel))
             {
                 if (entry.Body is not { Data: var json } || json.Span.IndexOf(Encoding.ASCII.GetBytes(marker)) < 0) continue;
-                await ledger.ProveAsync(Subject.Of(json.Span)!, cancel);
-                return watch.Elapsed.TotalMilliseconds;
+                await ledger.ProveAsync(Subject.Of(json.Span)!, checkpoint, cancel);
+                return new(sent.Elapsed.TotalMilliseconds, requested.Elapsed.TotalMilliseconds);
             }
+
+            size = checkpoint.Head.Size;
         }
 
         throw new BenchException("a line did not reach the ledger");
     }
+
+    /// <summary>The milliseconds until a proof was verified.</summary>
+    private sealed record ProofTimes(double FromLine, double FromRequest);
 }

@@ -288,7 +288,7 @@ public enum Feature
     /// <summary>The cores raise an alarm for a node whose start no warden has attested.</summary>
     AttestedStarts,
 
-    /// <summary>A request for a proof closes the ledger's open block.</summary>
+    /// <summary>A reader who waits for the ledger's open block makes the cores close it early.</summary>
     EarlySeals,
 
     /// <summary>Outputs to Microsoft Teams and PagerDuty.</summary>

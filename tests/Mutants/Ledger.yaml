@@ -193,3 +193,34 @@
       replace: 'Edge is { Length: > 99 }'
   test: LedgerQuotaTests.Rules_cannot_flood_the_ledger
   arguments: [1, 1]
+
+- name: A repeated request closes a later block (ES1)
+  patches:
+    - file: src/Replicated/Ledgers/AgreedLedger.cs
+      find: 'statement != SealRequest'
+      replace: 'statement.Kind != SealRequest?.Kind'
+  test: EarlySealTests.A_request_closes_its_own_block_and_no_later_one
+
+- name: Early seals follow each other at once (ES2)
+  patches:
+    - file: src/Replicated/Ledgers/EarlySealAccount.cs
+      find: 'LastAt + Interval'
+      replace: 'LastAt'
+  test: EarlySealTests.Early_seals_are_200_ms_apart_even_if_a_cut_is_late
+
+- name: Early seals have no quota (ES3)
+  patches:
+    - file: src/Replicated/Ledgers/EarlySealAccount.cs
+      find: 'Math.Max(FullAt, closesAt) + Cost'
+      replace: 'closesAt'
+  test: EarlySealTests.A_greedy_reader_gets_a_burst_and_then_one_seal_in_five_seconds_also_across_a_restore
+
+- name: A request for a seal never ends (ES4)
+  patches:
+    - file: src/Mis.Core/Ledgers/SealRequests.cs
+      find: '_block == ledger.SealedSize'
+      replace: '_block is not null'
+  scenario: EarlySeals
+  replicas: 4
+  violates: [OnlyRequestedSeals]
+  seed: 1

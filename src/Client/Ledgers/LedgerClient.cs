@@ -44,24 +44,26 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <summary>Gets whether the client reads in a tenant, which gets proofs from the cores but no tiles or bodies.</summary>
     public bool IsOfTenant => client.Options.Tenant != DomainTenant.DefaultName;
 
-    /// <summary>Returns the newest checkpoint. It waits for the open block, to cover everything ordered before the call.</summary>
+    /// <summary>Returns the newest checkpoint. It has the open block sealed, to cover everything ordered before the call.</summary>
     public async Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel)
     {
-        var (began, covering) = (TimeProvider.System.GetTimestamp(), (long?)null);
-        while (true)
+        var began = TimeProvider.System.GetTimestamp();
+        var reports = await GetReportsAsync(new(), cancel);
+        var covering = Math.Max(1, client.Options.Votes.Highest(reports.Select(one => one.CoveringSize)));
+        var request = new LedgerStatusRequest(domain.Has(Feature.EarlySeals) ? covering : null);
+        for (var isFirst = true; ; isFirst = false)
         {
-            var reports = await GetReportsAsync(cancel);
-            covering ??= Math.Max(1, client.Options.Votes.Highest(reports.Select(one => one.CoveringSize)));
-            if (await CollectNewestAsync(reports, covering.Value, cancel) is { } checkpoint) return checkpoint;
+            if (await CollectNewestAsync(reports, covering, cancel) is { } checkpoint) return checkpoint;
             if (TimeProvider.System.GetElapsedTime(began) > SealTimeout) throw NoCheckpoint(reports);
-            await Task.Delay(Pause, cancel);
+            if (!isFirst) await Task.Delay(Pause, cancel); // The cores may respond at once, without the seal.
+            reports = await GetReportsAsync(request, cancel);
         }
     }
 
     /// <summary>Returns the newest checkpoint without waiting for the open block.</summary>
     public async Task<Checkpoint> PollCheckpointAsync(CancellationToken cancel)
     {
-        var reports = await GetReportsAsync(cancel);
+        var reports = await GetReportsAsync(new(), cancel);
         return await CollectNewestAsync(reports, 1, cancel) ?? throw NoCheckpoint(reports);
     }
 
@@ -312,10 +314,10 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         ? "the ledger is empty, because the cores have not ordered anything yet; see: massif status"
         : "no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
 
-    private async Task<List<LedgerReport>> GetReportsAsync(CancellationToken cancel)
+    private async Task<List<LedgerReport>> GetReportsAsync(LedgerStatusRequest request, CancellationToken cancel)
     {
         if (!domain.Has(Feature.Ledger)) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
-        var responses = await AskAllAsync(LedgerApi.Status.Path, cancel);
+        var responses = await AskAllAsync(LedgerApi.Status.PathFor(request), cancel);
         var reports = responses.Select(one => ReportOf(one.Response)).OfType<LedgerReport>().ToList();
         if (reports.Count > client.Options.Faults) return reports;
         var (core, failed) = responses.First(one => ReportOf(one.Response) is null);

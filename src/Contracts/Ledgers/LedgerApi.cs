@@ -15,10 +15,10 @@ public static class LedgerApi
     private const string Binary = "application/octet-stream", Text = "text/plain; charset=utf-8";
 
     /// <summary>Gets <c>GET /v1/ledger</c>.</summary>
-    public static ApiEndpoint<Empty, LedgerReport> Status { get; } =
+    public static ApiEndpoint<LedgerStatusRequest, LedgerReport> Status { get; } =
         new("getLedger", "/v1/ledger", "Get the status of this core's copy of the ledger")
         {
-            Errors = [404],
+            Errors = [400, 404],
             AllowsRestrictedReaders = true,
             AllowsHolders = true,
             Tenancy = Tenancy.Shared,
@@ -122,6 +122,13 @@ public static class LedgerApi
 /// <summary>The reports of the holders that a core has.</summary>
 /// <param name="Reports">The last signed report of each holder: a line of JSON, and a line with its signature.</param>
 public sealed record HolderReports(IReadOnlyList<string> Reports);
+
+/// <summary>Asks for the status of a core's copy.</summary>
+/// <param name="Seal">
+/// Wait up to half a second for a checkpoint of at least this size. From feature level 4, the open block closes early if f + 1 cores
+/// get this request.
+/// </param>
+public sealed record LedgerStatusRequest(long? Seal = null);
 
 /// <summary>The status of one core's copy of the ledger.</summary>
 /// <param name="Origin">The identity of the log; absent while the ledger is empty.</param>

@@ -2,6 +2,7 @@ using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Fleet;
+using Massif.Mis.Core.Ledgers;
 using Massif.Mis.Core.Marks;
 using Massif.Mis.Core.Renewals;
 using Massif.Mis.Core.Topics;
@@ -78,6 +79,7 @@ public sealed class Replica
         if (TenantWork.IsUsedIn(parts.Domain)) _work = Kernel.Add(new TenantWork(Kernel, Broadcast, state.ScratchOfTenants!.Work));
         if (parts.Domain.Tenants.Count > 0) Full = Kernel.Add(new FullTenants(Kernel, Broadcast, ended?.Full));
         if (parts.Domain.Has(Feature.SourceMarks)) _marks = Kernel.Add(new MarkProtocol(Kernel, Order.Core, ended?._marks));
+        if (parts.Domain.Has(Feature.EarlySeals)) Seals = Kernel.Add(new SealRequests(Order.Core, state.Ledger!));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
@@ -122,6 +124,9 @@ public sealed class Replica
 
     /// <summary>Gets what goes to gateways, and the feed behind it.</summary>
     public OutputProtocol Outputs { get; }
+
+    /// <summary>Gets what asks for early seals; null below feature level 4.</summary>
+    public SealRequests? Seals { get; }
 
     /// <summary>Gets the core of the broadcast, which may be read between turns.</summary>
     public ReliableBroadcast Core => Broadcast.Core;

@@ -83,6 +83,9 @@ public sealed class CoreLedger : IDisposable
         _keeper.Published?.Reader.Tree.Head.Origin, _keeper.Published?.SealedSize ?? 0, coveringSize,
         Scrubber.Corrupt, Scrubber.Restored, Scrubber.IsChecked ? Scrubber.Incomplete : null);
 
+    /// <inheritdoc cref="LedgerKeeper.WaitForSealAsync"/>
+    internal Task WaitForSealAsync(long size, CancellationToken cancel) => _keeper.WaitForSealAsync(size, cancel);
+
     /// <summary>Signs the tree as it was at a seal. The timestamp is the agreed time of that seal.</summary>
     /// <exception cref="LedgerGapException">No seal of this copy ends at this size.</exception>
     internal async Task<Checkpoint> SignAsync(long? size, CancellationToken cancel)

@@ -21,6 +21,7 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
 
     private readonly List<Body> _pending = []; // All of one bundle.
     private volatile PublishedLedger? _published;
+    private TaskCompletionSource _nextPublication = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private RecordAddress _end;
     private TreeEdge _edge = new();
     private string? _origin;
@@ -60,9 +61,21 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
             _published = new(new(tree, new([Files])), _sealedSize);
             Volatile.Write(ref _publishedFile, reader.Next.FileIndex);
             scrubber.Follow(tree);
+            Interlocked.Exchange(ref _nextPublication, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
             if (reader.Next.FileIndex == file) continue;
             Files.Sync();
             staging.ReleaseBefore(file = reader.Next.FileIndex);
+        }
+    }
+
+    /// <summary>Waits until this core can sign a checkpoint of at least a size. Thread-safe.</summary>
+    public async Task WaitForSealAsync(long size, CancellationToken cancel)
+    {
+        while (true)
+        {
+            var next = Volatile.Read(ref _nextPublication).Task; // First, so that none is missed.
+            if (Published?.SealedSize >= size) return;
+            await next.WaitAsync(cancel);
         }
     }
 

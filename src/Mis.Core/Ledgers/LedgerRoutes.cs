@@ -11,14 +11,16 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Serves <see cref="LedgerApi"/>. Everything is verified against the core's own tree before it is sent.</summary>
-internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
+internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger, Func<long, CancellationToken, Task> requestSeal)
 {
+    // Longer than an early seal takes, and short because a client also waits for a core that lags.
+    private static readonly TimeSpan SealWait = TimeSpan.FromMilliseconds(500);
+
     private CoreLedger Ledger => ledger ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade);
 
     public void Map()
     {
-        api.MapJson(LedgerApi.Status, async call =>
-            ledger?.Report(await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, call.Cancel)));
+        api.MapJson(LedgerApi.Status, ReportAsync);
         Map(LedgerApi.Checkpoint, async call => Encoding.UTF8.GetBytes($"{await Ledger.SignAsync(call.Request.Size, call.Cancel)}"));
         Map(LedgerApi.Tile, async call =>
             Tile.Parse($"tile/{Uri.UnescapeDataString(call.Request.Path)}") is { } tile // Generated clients escape the slashes.
@@ -55,6 +57,20 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
                 await ApiAnswers.ErrorAsync(call.Context, status, missing.Message);
             }
         });
+
+    private async Task<LedgerReport?> ReportAsync(ApiCall<LedgerStatusRequest> call)
+    {
+        if (ledger is null) return null;
+        if (call.Request.Seal is { } size)
+        {
+            await requestSeal(size, call.Cancel);
+            using var wait = CancellationTokenSource.CreateLinkedTokenSource(call.Cancel);
+            wait.CancelAfter(SealWait);
+            await ledger.WaitForSealAsync(size, wait.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        return ledger.Report(await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, call.Cancel));
+    }
 
     private async Task<byte[]> ProveAsync(ApiCall<ProofRequest> call)
     {

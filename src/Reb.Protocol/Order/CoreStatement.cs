@@ -15,6 +15,9 @@ public enum StatementKind : byte
     /// <summary>Agreed time has left the replica's clock (T18). The subject is the agreed time of the last alarm about that.</summary>
     WrongTime = 3,
 
+    /// <summary>A reader waits for the ledger's open block (ES1). The digest names the block.</summary>
+    SealRequested = 4,
+
     /// <summary>A core should be renewed (W3). The subject is its index in the domain description.</summary>
     Suspect = 8,
 

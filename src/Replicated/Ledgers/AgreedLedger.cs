@@ -27,7 +27,8 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     public const int BatchesMax = 1_024;
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
-        .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts last_redaction");
+        .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts last_redaction early")
+        .With<EarlySealAccount>("last_at full_at is_pending");
 
     private readonly ArrayBufferWriter<byte> _salted = new();
     private LedgerSnapshot _state = new();
@@ -42,6 +43,14 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
 
     /// <summary>Gets the number of leaves.</summary>
     public long Size => _edge.Size;
+
+    /// <summary>Gets the size at the last seal; 0 if this origin has none.</summary>
+    public long SealedSize => _state.SealedSize;
+
+    /// <summary>Gets the statement that closes the open block early; null if there is none, or it may not close earlier.</summary>
+    public CoreStatement? SealRequest => _state.ClosesAt > Early.NextAt && domain.Has(Feature.EarlySeals)
+        ? new(StatementKind.SealRequested, 0, new((ulong)SealedSize, 0, 0, 0))
+        : null;
 
     /// <summary>Gets the index of the newest leaf of the kind <see cref="LeafKind.Redact"/>; null if there is none.</summary>
     public long? LastRedaction => _state.LastRedaction;
@@ -62,12 +71,24 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <summary>Gets whether this epoch has had no cut yet.</summary>
     internal bool IsEpochPending => _state.Epoch != domain.Epoch;
 
+    private EarlySealAccount Early => _state.Early ?? EarlySealAccount.Unused;
+
     /// <inheritdoc />
     public void BeginCut(long time)
     {
         _state.Time = time;
         if (IsEpochPending) BeginEpoch();
         if (time >= _state.ClosesAt) Close();
+    }
+
+    /// <inheritdoc />
+    public void Confirm(in CoreStatement statement, long time)
+    {
+        if (statement != SealRequest) return; // ES1
+        var closesAt = Math.Max(time, Early.NextAt);
+        _state.ClosesAt = closesAt;
+        _state.Early = Early.Charge(closesAt);
+        if (time == closesAt) Close();
     }
 
     /// <inheritdoc />
@@ -82,6 +103,7 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     public void ResetTime(TimeReset reset)
     {
         if (_state.ClosesAt > reset.To + BlockNanoseconds) _state.ClosesAt = reset.To + BlockNanoseconds;
+        _state.Early = _state.Early?.After(reset);
     }
 
     /// <inheritdoc />
@@ -189,6 +211,7 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
         Add(LeafKind.Seal, Seal.FieldsOf(_state.First, body), body);
         (_state.First, _state.SealedSize, _state.ClosesAt) = (position() + 1, Size, null);
         _state.Batches.Clear();
+        _state.Early = _state.Early?.AfterSeal(_state.Time);
     }
 
     private void Append(string kind, IReadOnlyList<string> fields, ReadOnlySpan<byte> salted)
@@ -224,4 +247,7 @@ internal sealed class LedgerSnapshot
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? LastRedaction { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EarlySealAccount? Early { get; set; } // Null until a block has closed on request.
 }

@@ -72,7 +72,7 @@ internal static class RenewalGate
         if (own is not { State: ReplicaState.Agrees, Report: { VoteLog: "ok", OrderTrouble: null } report }) return "state";
         using var alone = new VotingClient(
             client.Options with { Faults = 0, Replicas = [.. client.Options.Replicas.Where(one => one.Id == core)] });
-        if (await alone.QueryAsync(LedgerApi.Status, Empty.Value, cancel) is not { IncompleteFiles: 0 }) return "ledger";
+        if (await alone.QueryAsync(LedgerApi.Status, new(), cancel) is not { IncompleteFiles: 0 }) return "ledger";
         if (report.Archive is { Backfilling: not false } || CanFillGap(status, core)) return "archive";
         var store = await client.QueryAsync(EvidenceApi.Status, Empty.Value, cancel);
         return store is null || store.Lacking.Any(lacking => lacking.Core == core) ? "pieces of kept records" : null;

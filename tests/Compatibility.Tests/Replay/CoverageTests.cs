@@ -39,6 +39,7 @@ public sealed class CoverageTests
             .. Enum.GetValues<StatementKind>().Where(kind => kind != StatementKind.WrongTime || core.Domain.Has(Feature.TimeReset))
                 .Where(kind => kind != StatementKind.Diverged || core.Domain.Has(Feature.StateRepair))
                 .Where(kind => kind != StatementKind.IdlePromise || core.Domain.Has(Feature.IdlePromises))
+                .Where(kind => kind != StatementKind.SealRequested || core.Domain.Has(Feature.EarlySeals))
                 .Select(kind => $"statement {kind}"),
         ];
 

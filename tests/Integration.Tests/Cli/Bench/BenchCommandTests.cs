@@ -72,7 +72,7 @@ public sealed class BenchCommandTests
     [InlineData("forwarding", 5, "forwarding: 7 cores, sent by the busiest core")]
     [InlineData("backfill", 1, "backfill")]
     [InlineData("restore", 3, "restore")]
-    [InlineData("ledger", 2, "ledger: line to verified proof, slowest")]
+    [InlineData("ledger", 3, "ledger: request to verified proof, slowest")]
     [InlineData("logs-mixed", 12, "logs-mixed: all searches")]
     [InlineData("logs-json", 9, "logs-json: all searches")]
     [InlineData("slices", 7, "slices: 7 cores compared with 4")]
