@@ -1290,6 +1290,14 @@ paths:
       operationId: getLedger
       summary: Get the status of this core's copy of the ledger
       parameters:
+      - name: seal
+        in: query
+        required: false
+        description: Wait up to half a second for a checkpoint of at least this size. From feature level 4, the open block
+          closes early if f + 1 cores get this request.
+        schema:
+          type: integer
+          minimum: 0
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -1299,6 +1307,8 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/LedgerReport'
+        "400":
+          $ref: '#/components/responses/Error'
         "403":
           $ref: '#/components/responses/Error'
         "404":
@@ -4252,6 +4262,11 @@ components:
           items:
             $ref: '#/components/schemas/NodeAttestation'
           description: The attestations, oldest first.
+        watched:
+          type: array
+          items:
+            type: string
+          description: The nodes that raise an alarm if they bypass their wardens; absent below feature level 4.
     AttestedStart:
       type: object
       description: A verified release and configuration.

@@ -168,6 +168,9 @@ public sealed class DomainDescription
     /// <summary>The maximum number of outputs of a domain.</summary>
     public const int OutputsMax = 64;
 
+    /// <summary>The key of <see cref="RequiresAttestation"/>.</summary>
+    public const string RequireAttestationKey = "require_attestation";
+
     private static readonly ReadDescription?[] LatelyRead = new ReadDescription?[16];
     private static int _read;
 
@@ -274,6 +277,9 @@ public sealed class DomainDescription
 
     /// <summary>Gets which releases wardens may start; null if the description allows none.</summary>
     public ReleasePolicy? Releases { get; init; }
+
+    /// <summary>Gets whether a bypassed warden raises an alarm; null for only those wardens that have announced a start.</summary>
+    public bool? RequiresAttestation { get; init; }
 
     /// <summary>Gets the retention and the cold store of the archives; null if each core's <c>node.yaml</c> alone decides.</summary>
     public DomainArchive? Archive { get; init; }

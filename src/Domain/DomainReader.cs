@@ -69,6 +69,8 @@ internal static partial class DomainReader
         var protocol = Protocol(map);
         var recovery = RecoverySchedule.Read(Section(map, "recovery", Feature.Renewals, level));
         var releases = ReleasePolicy.Read(Section(map, "releases", Feature.Attestations, level));
+        var hasRequirement = Feature.AttestedStarts.IsAt(level) && map.Has(DomainDescription.RequireAttestationKey);
+        bool? requiresAttestation = hasRequirement ? map.Flag(DomainDescription.RequireAttestationKey) : null;
         var authorities = Feature.OwnCertificates.IsAt(level) ? DomainAuthority.Read(map) : [];
         var hasArchive = Feature.DomainArchive.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
         var archive = hasArchive ? DomainArchive.Read(map.Map(DomainArchive.Key, required: false)) : null;
@@ -105,6 +107,7 @@ internal static partial class DomainReader
                 Approvals = approvals,
                 Recovery = recovery,
                 Releases = releases,
+                RequiresAttestation = requiresAttestation,
                 Authorities = authorities,
                 Archive = archive,
                 ArchiveShortened = shortened,

@@ -38,6 +38,8 @@ public static class DomainText
 
         if (domain.Recovery is { } recovery) text.Add($"recovery: {recovery}   # wardens renew each core once per period");
         if (domain.Releases is { } releases) text.Add($"releases: {releases}   # what wardens may start");
+        if (domain.RequiresAttestation is { } required)
+            text.Add($"{DomainDescription.RequireAttestationKey}: {(required ? "true" : "false")}   # alarms for bypassed wardens");
         if (domain.Authorities.Count > 0) text.Add($"{DomainAuthority.Key}:   # the CAs of operators' certificates, newest first");
         foreach (var authority in domain.Authorities) text.Add($"  - {authority.Text}");
         if (domain.Demo) text.Add($"demo: true      # relays may misbehave on request; never use this in a real domain");

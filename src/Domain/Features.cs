@@ -285,7 +285,7 @@ public enum Feature
     /// <summary>The cores sign a report for auditors.</summary>
     AuditReports,
 
-    /// <summary>The cores raise an alarm for a node whose start no warden has attested.</summary>
+    /// <summary>The cores raise an alarm for a node whose start its warden has not announced.</summary>
     AttestedStarts,
 
     /// <summary>A reader who waits for the ledger's open block makes the cores close it early.</summary>

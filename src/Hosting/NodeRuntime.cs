@@ -49,7 +49,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         var options = new LinkOptions
         {
             Listen = config.Options.BusListen,
-            StartNonce = Nonces.Next(),
+            StartNonce = StartIds.NextNonce(StartIds.OfProcess()),
             Machine = machine,
             Uplinks = config.Options.Uplinks,
             DescriptionAfter = config.Options.Descriptions.After,
@@ -356,7 +356,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         public async ValueTask OnUpAsync(NodeIndex peer, ulong startNonce)
         {
             if (MayTell(peer)) LogUp(_node._logger, _domain![peer].Id);
-            await _inboxes[peer.Value].PostAsync(_node._wrap(HostInput.OfLinkUp(peer)));
+            await _inboxes[peer.Value].PostAsync(_node._wrap(HostInput.OfLinkUp(peer, startNonce)));
         }
 
         public async ValueTask OnDownAsync(NodeIndex peer, string reason)

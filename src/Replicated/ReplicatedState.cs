@@ -97,6 +97,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedOutages.Create(this));
         AddShared(() => ReplicatedTime.Create(this));
         AddShared(() => ReplicatedOutages.CreateDivergence(this));
+        AddShared(() => ReplicatedAttestations.CreateStarts(this));
         AddShared(() => ReplicatedRenewals.Create(this));
         AddShared(() => ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));

@@ -16,6 +16,7 @@ internal sealed class WardenService
     private readonly DomainFollower _follower;
     private readonly CoreRenewer _renewer;
     private readonly NodeKeeper _keeper;
+    private readonly StartAnnouncer _announcer;
     private Attestation? _unposted;
 
     private WardenService(WardenConfig config, INodeDriver driver, ILogger logger)
@@ -23,7 +24,9 @@ internal sealed class WardenService
         (_config, _logger) = (config, logger);
         _follower = new(config.Domain, config.Certificate) { Remember = Store };
         _renewer = new(config, _follower, driver, new(config.Options.Data, new(config.Domain.Find(config.Id)!.Since, null)), new(logger));
-        _keeper = new(config, _follower, driver, new(logger), _renewer.PrepareStartAsync);
+        var starts = new StartLog(config.Options.Data, new(logger));
+        _keeper = new(config, _follower, driver, starts, new(logger), _renewer.PrepareStartAsync);
+        _announcer = new(config, _follower, starts, new(logger));
     }
 
     /// <summary>Runs a warden until it is stopped or cannot go on. Returns the exit code after its node has ended.</summary>
@@ -80,7 +83,7 @@ internal sealed class WardenService
     private async Task<int> RunAsync(CancellationToken stop)
     {
         var code = NodeExitCodes.Removed;
-        await RaceAsync([async cancel => code = await _keeper.RunAsync(cancel), FollowAsync, AttestAsync], stop);
+        await RaceAsync([async cancel => code = await _keeper.RunAsync(cancel), FollowAsync, AttestAsync, _announcer.RunAsync], stop);
         if (stop.IsCancellationRequested) return NodeExitCodes.Ok;
         if (code == NodeExitCodes.Usage) await RaceAsync([PostAsync, cancel => Task.Delay(LastPostTimeout, cancel)], stop);
         return code;

@@ -1,4 +1,4 @@
-# One defect for each of the rules AT1 to AT5.
+# One defect for each of the rules AT1 to AT12.
 
 - name: A core attests itself (AT1)
   patches:
@@ -34,3 +34,52 @@
       find: ' && WardenOf(node) == account.Warden'
       replace: ''
   test: AttestationTests.A_replaced_warden_leaves_nothing_behind
+
+- name: A core announces its own start (AT6)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: '!post.IsFromWarden'
+      replace: 'time < 0'
+  test: AgreedStartsTests.Only_a_warden_announces_starts_and_only_well_formed_ones
+
+- name: A node is watched before its warden has run (AT7)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: '?? account?.Ids?.Length > 0'
+      replace: '?? true'
+  test: AgreedStartsTests.The_setting_decides_whether_a_node_is_watched_before_and_after_an_announcement
+
+- name: The statement of a lagging core counts (AT8)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: ' || statement != standing.Statement'
+      replace: ''
+  test: AgreedStartsTests.A_statement_from_before_an_announcement_raises_no_alarm
+
+- name: The grace period runs while the cores cannot order (AT9)
+  patches:
+    - file: src/Reb.Protocol/Presence/StartWatch.cs
+      find: 'hasPeriodEnded && height > _height'
+      replace: 'hasPeriodEnded'
+  test: StartWatchTests.Time_without_cuts_does_not_count
+
+- name: A closed link is forgotten (AT10)
+  patches:
+    - file: src/Reb.Protocol/Presence/StartWatch.cs
+      find: '!(one.OutlastsLink || one.Start == Linked)'
+      replace: 'one.Start != Linked'
+  test: StartWatchTests.A_brief_link_counts_although_the_real_node_has_replaced_it
+
+- name: A lasting bypass raises alarms all the time (AT11)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: 'QuietUntil = time + Day'
+      replace: 'QuietUntil = time'
+  test: AgreedStartsTests.The_next_alarm_needs_another_day_or_another_start_by_the_warden
+
+- name: A restore brings old announcements back (AT12)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: 'IsRolledBack ? NewAccount(node) with { Ids = null } : AccountOf(node)'
+      replace: 'AccountOf(node)'
+  test: AgreedStartsTests.After_a_restore_a_node_is_watched_only_once_its_warden_has_announced_again

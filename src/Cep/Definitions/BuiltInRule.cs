@@ -71,10 +71,18 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "A run of this rule has no confirmed result, so an attack may have been missed, or its table is out of date. Run massif rules "
         + "runs for the cause. Then narrow the search, lengthen its period or repair the archives, and search the missed range yourself.");
 
+    /// <summary>Gets the rule for a node that its warden did not start, from feature level 4 on. The key is the node's id.</summary>
+    public static BuiltInRule WardenBypassed { get; } = new(
+        "massif-warden-bypassed",
+        "A Massif node has bypassed its warden",
+        "A process has connected with this node's key, but the node's warden has not announced that start. The node was started without "
+        + "verification, its key was stolen, or the warden cannot reach the cores. Inspect the warden's log and the node's machine. If "
+        + "you cannot explain the start, run massif domain replace.");
+
     /// <summary>Gets those that feature levels 2 and 3 know. Their receipts depend on this list.</summary>
     public static IReadOnlyList<BuiltInRule> WithoutFuel { get; } =
         [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
 
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed, WardenBypassed];
 }

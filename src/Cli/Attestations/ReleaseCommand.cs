@@ -12,7 +12,7 @@ internal static class ReleaseCommand
     /// <summary>Creates the command.</summary>
     public static Command Create() => new("release", "Sign, verify, and allow the releases that wardens start.")
     {
-        CreateKey(), CreateSign(), CreateVerify(), ReleaseAllowCommand.Create(), CreateAccept(),
+        CreateKey(), CreateSign(), CreateVerify(), ReleaseAllowCommand.Create(), ReleaseRequireCommand.Create(), CreateAccept(),
     };
 
     private static Command CreateKey()

@@ -14,7 +14,11 @@ public static class AttestationApi
 /// <summary>The latest attestation of each node.</summary>
 /// <param name="Revision">The number of attestations so far.</param>
 /// <param name="Nodes">The attestations, oldest first.</param>
-public sealed record AttestationsResponse(long Revision, IReadOnlyList<NodeAttestation> Nodes);
+public sealed record AttestationsResponse(long Revision, IReadOnlyList<NodeAttestation> Nodes)
+{
+    /// <summary>Gets the nodes that raise an alarm if they bypass their wardens; absent below feature level 4.</summary>
+    public IReadOnlyList<string>? Watched { get; init; }
+}
 
 /// <summary>An attestation that is in the ledger.</summary>
 /// <param name="Node">The node whose warden signed it.</param>

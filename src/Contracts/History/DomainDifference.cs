@@ -34,6 +34,7 @@ public static class DomainDifference
         changes.AddRange(OfChannels(before.Channels, after.Channels));
         Setting("recovery", before.Recovery?.ToString(), after.Recovery?.ToString());
         Setting("releases", before.Releases?.ToString(), after.Releases?.ToString());
+        Setting(DomainDescription.RequireAttestationKey, RequirementOf(before), RequirementOf(after));
         Setting(DomainAuthority.Key, AuthoritiesOf(before), AuthoritiesOf(after));
         Setting("retention", before.Archive?.DescribeDays(), after.Archive?.DescribeDays());
         Setting("cold store", before.Archive?.Cold?.Describe(), after.Archive?.Cold?.Describe());
@@ -78,6 +79,14 @@ public static class DomainDifference
         var replaced = domain.Members.Where(node => node.Since == domain.Epoch).Select(node => Of("node.replaced", node));
         return [Change.Of("domain.restarted"), .. RestartNotes(domain), .. replaced];
     }
+
+    /// <summary>Returns the word for <see cref="DomainDescription.RequiresAttestation"/>.</summary>
+    public static string RequirementOf(DomainDescription domain) => domain?.RequiresAttestation switch
+    {
+        true => "true",
+        false => "false",
+        null => "auto",
+    };
 
     private static string? Describe(DomainTenant? tenant)
     {

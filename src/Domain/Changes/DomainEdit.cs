@@ -83,6 +83,11 @@ public static class DomainEdit
         present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
         present.Protocol, present.Operators, releases: releases);
 
+    /// <summary>Returns the next description with another <see cref="DomainDescription.RequiresAttestation"/>.</summary>
+    public static DomainDescription RequireAttestation(DomainDescription present, bool? required) => Next(
+        present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, attestation: new(required));
+
     /// <summary>Returns the next description, which trusts other CAs.</summary>
     public static DomainDescription Trust(DomainDescription present, IReadOnlyList<DomainAuthority> authorities) => Next(
         present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
@@ -180,7 +185,8 @@ public static class DomainEdit
         IReadOnlyList<DomainAuthority>? authorities = null,
         DomainArchive? archive = null,
         bool mayShorten = false,
-        IReadOnlyList<DomainTenant>? tenants = null) =>
+        IReadOnlyList<DomainTenant>? tenants = null,
+        NewValue<bool?>? attestation = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -196,10 +202,14 @@ public static class DomainEdit
             Approvals = (policies ?? present).Approvals,
             Recovery = (policies ?? present).Recovery,
             Releases = releases ?? (policies ?? present).Releases,
+            RequiresAttestation = attestation is null ? (policies ?? present).RequiresAttestation : attestation.Value,
             Authorities = authorities ?? (policies ?? present).Authorities,
             Archive = archive ?? (policies ?? present).Archive,
             ArchiveShortened = mayShorten
                 ? ArchiveShortening.Between(present, archive ?? (policies ?? present).Archive, tenants ?? (policies ?? present).Tenants)
                 : [],
         };
+
+    /// <summary>Replaces a setting for which null is a value too.</summary>
+    private sealed record NewValue<T>(T Value);
 }

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Attestations;
 
 namespace Massif.Mis.Core;
 
@@ -7,5 +8,7 @@ internal sealed class AttestationModule : CoreModule
 {
     public override IEnumerable<ApiEndpoint> Polls => [AttestationApi.Get];
 
-    public override void Map(ApiRouter api) => api.MapQuery(AttestationApi.Get, (state, _) => state.Attestations?.Current ?? new(0, []));
+    public override void Map(ApiRouter api) => api.MapQuery(
+        AttestationApi.Get,
+        (state, _) => (state.Attestations?.Current ?? new(0, [])) with { Watched = state.Find<AgreedStarts>()?.Watched });
 }

@@ -155,6 +155,7 @@ public sealed class CoreHost
     public void Step(in HostInput input, in ClockReading now)
     {
         Now = now.Now;
+        if (input.Kind == HostInputKind.LinkUp) _replica.Bypasses?.OnLinkUp(input.Node, input.StartNonce);
         if (input.Kind == HostInputKind.Request) _replica.Time.Measure(now);
         if (input.Kind == HostInputKind.Request) input.Request!.Answer(this);
         else _replica.Kernel.Step(input, now);

@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Mis.Core.Attestations;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Fleet;
@@ -19,6 +20,7 @@ using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Registers;
 using Massif.Reb.Wire;
 using Massif.Replicated;
+using Massif.Replicated.Attestations;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Fleet;
 using Massif.Replicated.Outages;
@@ -80,6 +82,8 @@ public sealed class Replica
         if (parts.Domain.Tenants.Count > 0) Full = Kernel.Add(new FullTenants(Kernel, Broadcast, ended?.Full));
         if (parts.Domain.Has(Feature.SourceMarks)) _marks = Kernel.Add(new MarkProtocol(Kernel, Order.Core, ended?._marks));
         if (parts.Domain.Has(Feature.EarlySeals)) Seals = Kernel.Add(new SealRequests(Order.Core, state.Ledger!));
+        if (state.Find<AgreedStarts>() is { } starts)
+            Bypasses = Kernel.Add(new BypassProtocol(parts.Domain, Order, starts, ended?.Bypasses));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
@@ -133,6 +137,9 @@ public sealed class Replica
 
     /// <summary>Gets what compares agreed time with the clock.</summary>
     internal TimeWatch Time { get; }
+
+    /// <summary>Gets what notices nodes that have bypassed their wardens; null below feature level 4.</summary>
+    internal BypassProtocol? Bypasses { get; }
 
     /// <summary>Gets the rate quotas; null if no tenant has one.</summary>
     internal TenantRates? Rates { get; }

@@ -27,6 +27,9 @@ public enum StatementKind : byte
     /// <summary>The state of a core differs from an attested one (T20). The subject is its index in the domain description.</summary>
     Diverged = 16,
 
+    /// <summary>A node has connected from a start that its warden has not announced (AT8). The subject is the node's index.</summary>
+    UnattestedStart = 32,
+
     /// <summary>An <see cref="Protocol.IdlePromise"/>. It must sort last, so that it never displaces another statement.</summary>
     IdlePromise = 128,
 }

@@ -34,11 +34,14 @@ public readonly record struct HostInput(
     long Ticket = 0,
     IHostRequest? Request = null)
 {
+    /// <summary>Gets the start nonce in the handshake of a link that was established.</summary>
+    public ulong StartNonce { get; private init; }
+
     /// <summary>Returns the input for a frame of a neighbour.</summary>
     public static HostInput OfFrame(NodeIndex from, ReadOnlyMemory<byte> frame) => new(HostInputKind.Frame, from, frame);
 
     /// <summary>Returns the input for a link that was established.</summary>
-    public static HostInput OfLinkUp(NodeIndex node) => new(HostInputKind.LinkUp, node);
+    public static HostInput OfLinkUp(NodeIndex node, ulong startNonce = 0) => new(HostInputKind.LinkUp, node) { StartNonce = startNonce };
 
     /// <summary>Returns the input for a link that went down.</summary>
     public static HostInput OfLinkDown(NodeIndex node) => new(HostInputKind.LinkDown, node);

@@ -210,7 +210,8 @@ internal sealed class DomainKit
         foreach (var (members, _) in _epochKeys.Where(known => known.Value == epoch.Keys).ToList()) _epochKeys.Remove(members);
     }
 
-    private DomainNode WithWarden(DomainNode node) =>
+    /// <summary>Returns a node with the keys of its warden.</summary>
+    public DomainNode WithWarden(DomainNode node) =>
         node with { Warden = new(WardenOf(node.Id).Tls.ExportSubjectPublicKeyInfo(), WardenOf(node.Id).Public) };
 
     private static SyslogTcpOptions Input(string name, InputMode mode) => new(name, new(IPAddress.Loopback, 0))

@@ -264,6 +264,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal bool IsCorrectEdge(int node) => _atNode[node] is EdgeProcess;
 
+    internal ulong StartNonceAt(int place) => _atNode[place]?.StartNonce ?? 0;
+
     internal SimulatedNode NodeAt(int index) => _atNode[index]!;
 
     internal SimulatedNode? NodeOf(string id) => Domain.Find(id) is { } node ? _atNode[node.Index.Value] : null;

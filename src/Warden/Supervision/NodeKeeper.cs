@@ -11,10 +11,11 @@ namespace Massif.Warden;
 /// <param name="config">The warden.</param>
 /// <param name="follower">Has the current release policy.</param>
 /// <param name="driver">Runs the node.</param>
+/// <param name="starts">Provides the ID of each start.</param>
 /// <param name="log">The log.</param>
 /// <param name="prepare">Called before each start, while nothing runs. Returns the instance to start.</param>
 internal sealed class NodeKeeper(
-    WardenConfig config, DomainFollower follower, INodeDriver driver, WardenLog log, Func<Task<Instance>> prepare)
+    WardenConfig config, DomainFollower follower, INodeDriver driver, StartLog starts, WardenLog log, Func<Task<Instance>> prepare)
 {
     private const int UnpostedMax = 32;
 
@@ -86,7 +87,9 @@ internal sealed class NodeKeeper(
             }
 
             if (_starts == 0) Warn(launch);
-            return stop.IsCancellationRequested ? null : await driver.RunAsync(launch, instance, () => OnStarted(launch, instance), stop);
+            if (stop.IsCancellationRequested) return null;
+            var environment = new Dictionary<string, string>(launch.Environment) { [StartIds.Variable] = starts.Draw() };
+            return await driver.RunAsync(launch with { Environment = environment }, instance, () => OnStarted(launch, instance), stop);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -5,6 +5,9 @@ namespace Massif.Compatibility.Tests.Hostile;
 /// <summary>Valid decisions of an administrator, for applications that the recordings of the last release never change.</summary>
 internal static class Examples
 {
+    /// <summary>A warden's post.</summary>
+    public const string Starts = StartIds.Topic + "\n0123456789ab ba9876543210\n";
+
     public static readonly (string Kind, string Text)[] All =
     [
         (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),

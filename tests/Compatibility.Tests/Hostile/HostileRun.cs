@@ -86,7 +86,9 @@ internal sealed partial class HostileRun
                 else PlayWithVariants(cut);
             }
 
-            foreach (var (kind, text) in Examples.All) PlayExample(kind, text);
+            foreach (var (kind, text) in Examples.All) PlayExample(kind, text, Signers[0]);
+            foreach (var node in cores.Domain.Members.Where(node => node.Warden is not null).Take(1))
+                PlayExample(Post.Kind, Examples.Starts, Claim.NameOfWarden(node.Id));
             foreach (var kind in cores.Steady.DecisionKinds.Order(StringComparer.Ordinal).ToList())
             {
                 if (_random.Next(4) == 0) _time += Day << _random.Next(10);
@@ -175,10 +177,10 @@ internal sealed partial class HostileRun
         PlayRecorded(cut);
     }
 
-    /// <summary>Orders a decision that no release has recorded, as an administrator, and its variants.</summary>
-    private void PlayExample(string kind, string text)
+    /// <summary>Orders a decision that no release has recorded, and its variants.</summary>
+    private void PlayExample(string kind, string text, string signer)
     {
-        var decision = new SignedText(kind, _cores.Domain.Epoch, Signers[0], TimeOf(_time), text, default);
+        var decision = new SignedText(kind, _cores.Domain.Epoch, signer, TimeOf(_time), text, default);
         VaryDecision(decision, wasApplied: true);
         Decide(Sign(kind, decision.Operator, decision.Time, text));
     }

@@ -40,6 +40,7 @@ public sealed class CoverageTests
                 .Where(kind => kind != StatementKind.Diverged || core.Domain.Has(Feature.StateRepair))
                 .Where(kind => kind != StatementKind.IdlePromise || core.Domain.Has(Feature.IdlePromises))
                 .Where(kind => kind != StatementKind.SealRequested || core.Domain.Has(Feature.EarlySeals))
+                .Where(kind => kind != StatementKind.UnattestedStart || core.Domain.Has(Feature.AttestedStarts))
                 .Select(kind => $"statement {kind}"),
         ];
 

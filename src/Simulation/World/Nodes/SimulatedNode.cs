@@ -74,6 +74,9 @@ internal abstract class SimulatedNode
     /// <summary>Gets whether the machine was stolen, and no new one is installed yet.</summary>
     public bool IsStolen { get; protected set; }
 
+    /// <summary>Gets or sets the start nonce in its handshakes.</summary>
+    public ulong StartNonce { get; set; }
+
     /// <summary>Gets the random stream of this machine, from which its parts fork theirs.</summary>
     public Prng Prng { get; }
 
@@ -230,7 +233,7 @@ internal abstract class SimulatedNode
     {
         if (!Alive || !World.IsLinked(Index, other)) return;
         var node = World.NodeOf(other);
-        Post(other, new(EdgeInputKind.Bus, up ? HostInput.OfLinkUp(node) : HostInput.OfLinkDown(node)));
+        Post(other, new(EdgeInputKind.Bus, up ? HostInput.OfLinkUp(node, World.StartNonceAt(other)) : HostInput.OfLinkDown(node)));
     }
 
     /// <summary>The time of a sync has come; the disk says whether it can.</summary>
