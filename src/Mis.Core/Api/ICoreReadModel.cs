@@ -75,6 +75,9 @@ public interface ICoreReadModel
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
     Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel);
 
+    /// <summary>Notes that a reader waits for a checkpoint of the ledger. Only the default tenant's model passes that on.</summary>
+    Task RequestSealAsync(long size, CancellationToken cancel) => Task.CompletedTask;
+
     /// <summary>Returns this core's permit for new keys of a core; null unless that core has an unused grant.</summary>
     Task<Approval?> GetPermitAsync(string core, CancellationToken cancel);
 

@@ -120,6 +120,15 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow(), sender), cancel);
 
     /// <inheritdoc />
+    public Task RequestSealAsync(long size, CancellationToken cancel) => AskAsync(
+        host =>
+        {
+            host.Replica.Seals?.Request(size);
+            return true;
+        },
+        cancel);
+
+    /// <inheritdoc />
     public Task<Approval?> GetPermitAsync(string core, CancellationToken cancel) => AskAsync(host => host.Permit(core), cancel);
 
     /// <inheritdoc />

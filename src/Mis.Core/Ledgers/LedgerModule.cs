@@ -1,14 +1,11 @@
 using Massif.Contracts;
-using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
 
 namespace Massif.Mis.Core;
 
-internal sealed class LedgerModule : CoreModule, IHostModule
+internal sealed class LedgerModule : CoreModule
 {
-    private CoreReadModel? _model;
-
     /// <summary>Gets this core's copy; null without the feature.</summary>
     public CoreLedger? Ledger { get; private set; }
 
@@ -24,15 +21,5 @@ internal sealed class LedgerModule : CoreModule, IHostModule
         core.Metrics.Add(Ledger.Metrics);
     }
 
-    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members) => _model = model;
-
-    public override void Map(ApiRouter api) => new LedgerRoutes(api, Ledger, RequestSealAsync).Map();
-
-    private async Task RequestSealAsync(long size, CancellationToken cancel) => await _model!.AskAsync(
-        host =>
-        {
-            host.Replica.Seals?.Request(size);
-            return true;
-        },
-        cancel);
+    public override void Map(ApiRouter api) => new LedgerRoutes(api, Ledger).Map();
 }

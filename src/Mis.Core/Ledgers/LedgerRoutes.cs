@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Serves <see cref="LedgerApi"/>. Everything is verified against the core's own tree before it is sent.</summary>
-internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger, Func<long, CancellationToken, Task> requestSeal)
+internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
 {
     // Longer than an early seal takes, and short because a client also waits for a core that lags.
     private static readonly TimeSpan SealWait = TimeSpan.FromMilliseconds(500);
@@ -63,7 +63,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger, Func<long,
         if (ledger is null) return null;
         if (call.Request.Seal is { } size)
         {
-            await requestSeal(size, call.Cancel);
+            await api.Model.RequestSealAsync(size, call.Cancel);
             using var wait = CancellationTokenSource.CreateLinkedTokenSource(call.Cancel);
             wait.CancelAfter(SealWait);
             await ledger.WaitForSealAsync(size, wait.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
