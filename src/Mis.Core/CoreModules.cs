@@ -1,3 +1,4 @@
+using Massif.Mis.Core.Audit.Reports;
 using Massif.Mis.Core.Keeping;
 
 namespace Massif.Mis.Core;
@@ -52,6 +53,7 @@ internal static class CoreModules
             new TenantKeyModule(ledger),
             new RemovalModule(),
             backup,
+            new AuditReportModule(ledger, search),
             new AuditModule(),
         ];
     }

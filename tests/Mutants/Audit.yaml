@@ -120,3 +120,24 @@
       find: 'place < 0'
       replace: 'place < int.MaxValue'
   test: ClaimTests.A_flood_of_claims_delays_neither_a_decision_nor_another_claimant
+
+- name: One core's signature suffices for an audit report
+  patches:
+    - file: src/Ledger/Proofs/AuditFile.cs
+      find: '>= threshold;'
+      replace: '>= Math.Min(1, threshold);'
+  test: AuditScopeTests.A_report_needs_the_signatures_of_f_plus_one_cores
+
+- name: An audit report uses storage statements that no core signed
+  patches:
+    - file: src/Mis.Core/Audit/Reports/CoreStorage.cs
+      find: '|| !key.Verifies(line,'
+      replace: '|| !key.IsNamedBy(line) && !key.Verifies(line,'
+  test: AuditScopeTests.Only_recent_signed_statements_about_the_tenant_count
+
+- name: One core chooses which events an audit report covers
+  patches:
+    - file: src/Mis.Core/Audit/Reports/ReportScope.cs
+      find: 'Math.Max(Votes.Highest(firsts), Votes.Lowest(firsts))'
+      replace: 'firsts.Max()'
+  test: AuditScopeTests.One_core_cannot_move_the_start_of_the_history

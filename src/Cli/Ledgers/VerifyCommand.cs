@@ -14,47 +14,74 @@ namespace Massif.Cli;
 internal static class VerifyCommand
 {
     private const long ChainBytesMax = 256 * 1024 * 1024;
+    private const string AddChain = "If cores were renewed or replaced after the policy was written, add --chain";
+    private const string OtherEpoch =
+        "If cores were renewed or replaced, use --policy with a policy from before it was signed, and --chain";
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var proof = new Argument<string>("proof") { Description = "The file that massif ledger prove or massif incident report wrote." };
+        var proof = new Argument<string>("proof")
+        {
+            Description = "The file that massif ledger prove, massif incident report or massif report audit wrote.",
+        };
         var policy = new Option<string>("--policy")
         {
             Description = "The file that massif ledger policy wrote. Get it from a source that you trust.",
             HelpName = "FILE",
-            Required = true,
         };
+        var domain = new Option<string?>(DomainLocation.OptionName)
+        {
+            Description = $"Without --policy: trust the current cores in this domain directory. Default: ${DomainLocation.Variable}.",
+            HelpName = "DIR",
+        };
+        var audit = new Option<bool>("--audit") { Description = "Accept only an audit report that the cores have computed." };
         var chain = ChainOption();
         var json = new Option<bool>("--json") { Description = "Print what a valid proof establishes as one JSON object." };
         var edgeKey = EdgeSignature.KeyOption();
         var incomplete = new Option<bool>("--allow-incomplete")
         {
-            Description = "Accept an incident report that is not signed, or that lists something as not proved.",
+            Description = "Accept a report that lists something as incomplete or not proved, or an incident report that is not signed.",
         };
         var command = new Command(
             "verify",
-            "Check a proof from the ledger, and print the alarm or event in it. Needs no domain and no network. Exits with 0 if the " +
-            "proof is valid, and with 1 if it is not or a file cannot be read.")
+            "Check a proof or a signed report, and print what it establishes. Needs no network. Exits with 0 if " +
+            "it is valid, and with 1 if it is not or a file cannot be read.")
         {
-            proof, policy, chain, json, edgeKey, incomplete,
+            proof, policy, domain, chain, json, edgeKey, incomplete, audit,
         };
         command.SetAction(parse =>
         {
+            // Never the current directory, where a forger could have put a description beside the file.
+            if (parse.GetValue(policy) is null && !DomainLocation.IsChosen(parse))
+                return LedgerOutput.Reject(parse, "Specify whom to trust, with --policy FILE or --domain DIR.");
             try
             {
-                var isReport = false;
+                var (isReport, auditFile) = (false, default(AuditFile));
                 List<Proof> lines = [];
                 var (proofs, gaps, signer) = Read("proof", parse.GetValue(proof)!, text =>
                 {
+                    if (parse.GetValue(audit) || AuditFile.Resembles(text))
+                    {
+                        auditFile = AuditFile.Parse(text);
+                        return ([], [], null);
+                    }
+
                     isReport = text.StartsWith('<');
                     if (isReport) lines = CaseReport.OpenLines(text);
                     if (isReport) return CaseReport.Open(text);
                     if (text.Length > Proof.BytesMax) throw new FormatException(Invariant($"it exceeds {Proof.BytesMax} bytes"));
                     return ([Proof.Parse(text)], [], null);
                 }, CaseReport.MaxBytes);
-                Policy PolicyOf(Proof read) =>
-                    ReadPolicy(parse.GetValue(policy)!, parse.GetValue(chain), read.CheckSignatures)(read.Checkpoint);
+                if (auditFile is not null)
+                {
+                    var signers = Trust(parse, new(new(auditFile.Origin, 0, default), auditFile.Signatures), auditFile.CheckCores);
+                    return AuditVerification.Verify(parse, auditFile, signers, parse.GetValue(json)) || parse.GetValue(incomplete)
+                        ? ExitCodes.Ok
+                        : throw new FormatException("the report as a whole. To accept it with these limits, add --allow-incomplete");
+                }
+
+                Policy PolicyOf(Proof read) => Trust(parse, read.Checkpoint, read.CheckSignatures);
 
                 // Only the cores sign a log line. A policy that asks for more must not reject every report for that.
                 var uncovered = lines.RemoveAll(line => NeedsCosigners(() => ProofVerifier.Verify(line, PolicyOf(line))));
@@ -71,7 +98,7 @@ internal static class VerifyCommand
                 if (!isReport) return ExitCodes.Ok;
                 LedgerOutput.Say(parse, Invariant($"Valid proofs: {proofs.Count}. ") + (signer is null
                     ? "WARNING: the report's own text is not signed. Rely only on the contents printed here."
-                    : $"The report is unchanged since {signer} exported it."));
+                    : $"The report is unchanged since {signer} exported it. The text around its proofs is that person's statement."));
                 foreach (var gap in gaps) LedgerOutput.Say(parse, $"NOT PROVED: {gap}");
                 return (signer is not null && gaps.Count == 0) || parse.GetValue(incomplete)
                     ? ExitCodes.Ok
@@ -83,7 +110,11 @@ internal static class VerifyCommand
                 return ExitCodes.Failed;
             }
         });
-        return command.WithExamples("massif verify alarm.tlog-proof --policy ledger.policy");
+        return command.WithExamples("massif verify alarm.tlog-proof --policy ledger.policy", "massif verify audit.html --domain prod");
+
+        Policy Trust(ParseResult parse, Checkpoint signed, Func<Policy, string?> check) => parse.GetValue(policy) is { } path
+            ? ReadPolicy(path, parse.GetValue(chain), check)(signed)
+            : Follow(ReadCores(DomainLocation.Of(parse), signed.Head.Origin), parse.GetValue(chain), check, OtherEpoch)(signed);
     }
 
     /// <summary>Creates <c>--chain</c>.</summary>
@@ -94,15 +125,8 @@ internal static class VerifyCommand
     };
 
     /// <summary>Reads a policy, and returns a function that carries it along a chain to the epoch of a checkpoint.</summary>
-    public static Func<Checkpoint, Policy> ReadPolicy(string path, string? chain, Func<Policy, string?>? check = null)
-    {
-        var (trusted, saved) = Read("policy", path, text => (Policy.Parse(text), text));
-        if (chain is not null)
-            return checkpoint => PolicyChain.Follow(saved, Read("chain", chain, LinesOf, ChainBytesMax), checkpoint, check);
-        return checkpoint => (check?.Invoke(trusted) ?? trusted.Check(checkpoint)) is { } error && HasNewKeys(trusted, checkpoint)
-            ? throw new FormatException($"{error}. If cores were renewed or replaced after the policy was written, add --chain")
-            : trusted;
-    }
+    public static Func<Checkpoint, Policy> ReadPolicy(string path, string? chain, Func<Policy, string?>? check = null) =>
+        Follow(Read("policy", path, text => (Policy.Parse(text), text)), chain, check, AddChain);
 
     /// <summary>Reads a proof or a policy.</summary>
     /// <exception cref="FormatException">It cannot be read; the message names the file and the cause.</exception>
@@ -131,6 +155,27 @@ internal static class VerifyCommand
         {
             return true;
         }
+    }
+
+    private static Func<Checkpoint, Policy> Follow((Policy, string) policy, string? chain, Func<Policy, string?>? check, string advice)
+    {
+        var (trusted, saved) = policy;
+        if (chain is not null)
+            return checkpoint => PolicyChain.Follow(saved, Read("chain", chain, LinesOf, ChainBytesMax), checkpoint, check);
+        return checkpoint => (check is null ? trusted.Check(checkpoint) : check(trusted)) is { } error && HasNewKeys(trusted, checkpoint)
+            ? throw new FormatException($"{error}. {advice}")
+            : trusted;
+    }
+
+    /// <summary>Returns the policy of a directory's cores. The file supplies only the name of the log, never a key.</summary>
+    private static (Policy, string) ReadCores(string directory, string origin)
+    {
+        var (domain, errors) = DomainDescription.Load(Path.Combine(directory, "domain.yaml"));
+        if (domain is null) throw new FormatException($"the domain in {directory} cannot be read: {errors[0]}");
+        if (origin.Split('/') is not ["massif", var name, var seed] || name != domain.Name || !seed.All(char.IsAsciiHexDigitLower))
+            throw new FormatException($"it is of the log {origin}, and not of the domain {domain.Name}");
+        var text = DomainPolicy.TextOf(domain, origin);
+        return (Policy.Parse(text), text);
     }
 
     private static string[] LinesOf(string text) => text.ReplaceLineEndings("\n").Split('\n');

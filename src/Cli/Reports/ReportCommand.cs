@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -31,14 +30,7 @@ internal sealed class ReportCommand
         HelpName = "FORMAT",
     };
 
-    private readonly Option<DateTimeOffset?> _since = PastTime.Option("--since", "Start of the period. Default: one day before its end.");
-    private readonly Option<DateTimeOffset?> _until = PastTime.Option("--until", "End of the period. Default: now.");
-    private readonly Option<string> _month = new("--month")
-    {
-        Description = "A calendar month in UTC as the period: 2026-11, or last for the previous month.",
-        HelpName = "MONTH",
-    };
-
+    private readonly ReportPeriod _period = new(days: 1);
     private readonly Option<string> _out = new("--out") { Description = "Write the report to this file.", HelpName = "FILE" };
     private readonly Option<string> _mail = new("--mail")
     {
@@ -62,16 +54,15 @@ internal sealed class ReportCommand
         var command = new Command(
             "report", "Render a dashboard or a search as one HTML or CSV file. Exits with code 1 if a query or the email fails.")
         {
-            own._dashboard, own._search, own._since, own._until, own._month, own._format, own._out, own._mail, own._retries, own._domain,
+            own._dashboard, own._search, own._format, own._out, own._mail, own._retries, own._domain,
             ReportScheduleCommand.Create(), ScheduledReportCommands.List(), ScheduledReportCommands.Send(),
-            ScheduledReportCommands.Remove(),
+            ScheduledReportCommands.Remove(), AuditReportCommand.Create(),
         };
+        own._period.AddTo(command);
         command.Validators.Add(result =>
         {
             if (!Has(own._out) && !Has(own._mail)) result.AddError("Specify --out FILE.html, --mail FILE.yaml, or both.");
             if (Has(own._dashboard) && Has(own._search)) result.AddError("--dashboard cannot be combined with --search.");
-            if (Has(own._month) && (Has(own._since) || Has(own._until)))
-                result.AddError("--month cannot be combined with --since or --until.");
 
             bool Has(Option option) => result.GetResult(option)?.Tokens is [{ Value.Length: > 0 }];
         });
@@ -83,7 +74,7 @@ internal sealed class ReportCommand
     private async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var errors = new ConfigErrors();
-        var span = PeriodOf(parse, errors);
+        var span = _period.Read(parse, errors);
         var mail = parse.GetValue(_mail) is { } settings ? ReportMail.Load(settings, errors) : null;
         if (Report.Errors(errors.Items, parse) is { } usage) return usage;
         var search = parse.GetValue(_search);
@@ -150,19 +141,4 @@ internal sealed class ReportCommand
     private ReportFormat FormatOf(ParseResult parse) => parse.GetValue(_format) is { } format
         ? Enum.Parse<ReportFormat>(format, ignoreCase: true)
         : parse.GetValue(_out)?.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) == true ? ReportFormat.Csv : ReportFormat.Html;
-
-    private SearchSpan PeriodOf(ParseResult parse, ConfigErrors errors)
-    {
-        var now = DateTimeOffset.UtcNow;
-        var (since, until, month) = (parse.GetValue(_since), parse.GetValue(_until) ?? now, parse.GetValue(_month));
-        if (month == "last") month = now.AddMonths(-1).ToString("yyyy-MM", CultureInfo.InvariantCulture);
-        if (DateTimeOffset.TryParseExact(month, "yyyy-M", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var first))
-            (since, until) = (first, first < now ? first.AddMonths(1) : now);
-        else if (month is not null) errors.Add("--month", 0, "", $"is {month}", "a month such as 2026-11, or last");
-        if (until > now) until = now; // The heading must not claim a time that has not passed.
-        var span = new SearchSpan(since ?? (until > DateTimeOffset.UnixEpoch ? until.AddDays(-1) : until), until);
-        if (span.Since >= until || span.Since < DateTimeOffset.UnixEpoch)
-            errors.Add(month is null ? "--since" : "--month", 0, "", "must be after 1970, in the past, and before --until");
-        return span;
-    }
 }

@@ -39,6 +39,17 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
             foreach (var entry in (await ReadBundleAsync(bundle, 0, filter, cancel)).Reverse()) yield return entry;
     }
 
+    /// <summary>Returns the entries of one bundle from an index on that have one of some kinds, and that a filter accepts.</summary>
+    /// <remarks>Other leaves are not parsed, which makes a pass over millions of seals fast.</remarks>
+    public async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(
+        long bundle, long first, IReadOnlyList<string> kinds, Func<Leaf, bool> filter, CancellationToken cancel)
+    {
+        var leaves = from one in (await tree.ReadBundleAsync(bundle, cancel)).Index()
+                     where kinds.Any(kind => Leaf.IsOf(one.Item, kind))
+                     select (Index: (bundle * Tile.FullWidth) + one.Index, Leaf: Leaf.Parse(one.Item));
+        return await AddBodiesAsync([.. leaves.Where(one => one.Index >= first && filter(one.Leaf))], cancel);
+    }
+
     /// <summary>Returns one leaf.</summary>
     public async Task<Leaf> ReadLeafAsync(long index, CancellationToken cancel) =>
         Leaf.Parse((await tree.ReadBundleAsync(index / Tile.FullWidth, cancel))[(int)(index % Tile.FullWidth)]);
@@ -118,8 +129,10 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
     }
 
     private async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(long bundle, long first, Func<Leaf, bool> filter, CancellationToken cancel)
+        => await AddBodiesAsync([.. (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf))], cancel);
+
+    private async Task<IEnumerable<LedgerEntry>> AddBodiesAsync(List<(long Index, Leaf Leaf)> leaves, CancellationToken cancel)
     {
-        var leaves = (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf)).ToList();
         var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
         return leaves.Select(one => new LedgerEntry(one.Index, one.Leaf, bodies.TryGetValue(one.Index, out var body) ? body : null));
     }

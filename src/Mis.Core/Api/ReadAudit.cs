@@ -43,7 +43,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         var route = tenant is null ? endpoint.Path : $"{endpoint.Path} @{tenant}";
         var isSearch = endpoint == SearchApi.Search || endpoint == SearchApi.Merge;
         // Decisions have entries of their own, and a claim must not cause the next one.
-        if (endpoint.Body is not null && !isSearch) return;
+        if (endpoint.Body is not null && !isSearch && endpoint != AuditReportApi.Report) return;
         var (client, user) = (ApiClients.Of(context), (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
         var actor = new AuditActor(client.IsCore ? Cores : client.Name, isAllowed ? user : null);
         var isPoll = polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);

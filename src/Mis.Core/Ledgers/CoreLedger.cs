@@ -99,12 +99,12 @@ public sealed class CoreLedger : IDisposable
     }
 
     /// <summary>Signs the statement of an event, whose batch the caller has checked against its seal.</summary>
-    internal ProofData Sign(string origin, ProofData statement, DateTimeOffset time)
-    {
-        var text = EventStatement.TextOf(origin, statement);
-        var lines = DomainPolicy.Sign(_config.Domain, _config.Self.Id, _config.Keys.Signature, origin, text, time);
-        return statement with { Statement = [.. lines.Select(line => $"{line}")] };
-    }
+    internal ProofData Sign(string origin, ProofData statement, DateTimeOffset time) =>
+        statement with { Statement = SignNote(origin, EventStatement.TextOf(origin, statement), time) };
+
+    /// <summary>Returns the signature lines for a note that this core has made itself.</summary>
+    internal string[] SignNote(string origin, string text, DateTimeOffset time) =>
+        [.. DomainPolicy.Sign(_config.Domain, _config.Self.Id, _config.Keys.Signature, origin, text, time).Select(line => $"{line}")];
 
     /// <summary>Signs a cold object under the origin of the replicated state. That of the copy may lag behind a restart.</summary>
     /// <exception cref="LedgerGapException">The origin is about to change.</exception>

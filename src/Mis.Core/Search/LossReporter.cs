@@ -65,6 +65,15 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
             [.. losses.Select(loss => LossModule.Restrict(loss, call.Scope)).OfType<HistoryLoss>()];
     }
 
+    /// <summary>Returns all losses of one tenant. Only the provider gets numbers of events, which can include those of others.</summary>
+    /// <exception cref="IOException">The archive is not open, or cannot be read.</exception>
+    public async Task<(List<HistoryLoss> Losses, bool HasMore)> ListOwnAsync(DomainTenant tenant, CancellationToken cancel)
+    {
+        var (events, seals) = (ListEvents(ListArchives(tenant)), await Seals(cancel));
+        var losses = events.Gaps.Concat(events.Objects).Concat(seals.Losses);
+        return ([.. losses.Select(loss => tenant.IsDefault ? loss : loss with { Events = null })], events.HasMore || seals.HasMore);
+    }
+
     /// <summary>Returns whether this core can read a range. While it adopts objects, it does not know that yet.</summary>
     /// <exception cref="IOException">The catalog or the ledger cannot be read.</exception>
     public bool IsReadable(HistoryLoss loss)

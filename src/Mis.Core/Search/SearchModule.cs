@@ -27,6 +27,9 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     /// <summary>Gets the archives of all tenants; null for a core without any.</summary>
     public TenantArchives? Archives { get; private set; }
 
+    /// <summary>Gets what lists the losses of the archives; null for a core without any.</summary>
+    public LossReporter? Losses => _losses;
+
     public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses, RetentionApi.Usage];
 
     /// <summary>Returns the archive of a tenant; null while it is not open, and on a core without one.</summary>

@@ -149,7 +149,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
     }
 
     /// <summary>Runs a search when it is its turn. Returns null after an error, which the client has got.</summary>
-    private async Task<ArrayBufferWriter<byte>?> RunAsync(
+    public async Task<ArrayBufferWriter<byte>?> RunAsync(
         HttpContext context, ReadScope scope, Func<ISearchTurn, CancellationToken, ArrayBufferWriter<byte>> run, bool isSlice)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);

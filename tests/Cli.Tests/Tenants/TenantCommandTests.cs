@@ -79,6 +79,7 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         [
             ["ledger", "prove", acme.Event, "--form", "statement"], ["ledger", "prove", acme.Event, "--form", "batch"],
             ["ledger", "prove", acme.Alarm], ["ledger", "prove", $"acme/{acme.Alarm}"], ["incident", "report", acme.Alarm],
+            ["report", "audit"],
         ];
         foreach (var command in commands)
         {
@@ -88,6 +89,10 @@ public sealed class TenantCommandTests(MarkedDomain domain)
             Assert.True(code == 0 && output.Contains("tenant       acme", StringComparison.Ordinal), output + error);
             AssertOwn(output);
         }
+
+        var figures = (await InProcess.RunAsync("verify", file, "--domain", domain.HomeOf(acme.Admin), "--json")).Output;
+        Assert.Contains(acme.Alarm, figures, StringComparison.Ordinal);
+        AssertOwn(figures);
     }
 
     [Fact]

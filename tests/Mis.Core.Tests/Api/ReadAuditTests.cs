@@ -45,7 +45,7 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         [
             SearchApi.Search, SearchApi.Copy, FeedApi.Page, FeedApi.Follow, FeedApi.Event, FeedApi.Batches, AlarmApi.Get, AlarmApi.Events,
             LedgerApi.Proof, LedgerApi.Entries, RestartApi.State, EvidenceApi.Piece, BackupApi.State, BackupApi.Piece, BackupApi.Share,
-            ColdApi.Keys, LedgerApi.Decisions, ColdAdoptionApi.Erasures, TenantKeyApi.Get,
+            ColdApi.Keys, LedgerApi.Decisions, ColdAdoptionApi.Erasures, TenantKeyApi.Get, AuditReportApi.Storage,
         ];
         var reads = _api.Endpoints.Where(endpoint => endpoint.Body is null).ToList();
         Assert.Equal(

@@ -1,0 +1,87 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Mis.Core.Audit.Reports;
+using NSec.Cryptography;
+
+namespace Massif.Mis.Core.Tests.Audit;
+
+public sealed class AuditScopeTests
+{
+    private const string Origin = "massif/test/1";
+
+    private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_795_177_800);
+    private static readonly Key[] Keys = [.. Enumerable.Range(0, 4).Select(_ => Key.Create(SignatureAlgorithm.Ed25519))];
+    private static readonly DomainDescription Four = new("test", 1, 0, 0, 1, false, [.. Keys.Select(CoreOf)], [], new());
+
+    [Fact]
+    public void A_report_needs_the_signatures_of_f_plus_one_cores()
+    {
+        var (file, policy) = (new AuditFile(Origin, "page\n", "{}", []), DomainPolicy.OfCores(Four, Origin));
+        Assert.Null(SignedBy(0, 3).CheckCores(policy));
+        Assert.NotNull(SignedBy(0, 0).CheckCores(policy));
+        Assert.NotNull((SignedBy(0, 3) with { Page = "other\n" }).CheckCores(policy));
+
+        AuditFile SignedBy(params int[] cores) => file with
+        {
+            Signatures = [.. cores.SelectMany(core => DomainPolicy.Sign(Four, $"core{core}", Keys[core], Origin, file.Note, Now))],
+        };
+    }
+
+    [Fact]
+    public void Only_recent_signed_statements_about_the_tenant_count()
+    {
+        var real = StorageOf(0, first: 50).Sign(Four, Keys[0]);
+        SignedStorage[] invalid =
+        [
+            real with { Statement = StorageOf(0, first: 1).Sign(Four, Keys[0]).Statement },
+            StorageOf(1, first: 1).Sign(Four, Keys[0]),
+            (StorageOf(1, first: 1) with { Time = Now.AddHours(-1) }).Sign(Four, Keys[1]),
+            (StorageOf(1, first: 1) with { Tenant = "acme" }).Sign(Four, Keys[1]),
+            (StorageOf(1, first: 1) with { Expired = "nonsense" }).Sign(Four, Keys[1]),
+            real,
+        ];
+        Assert.All(invalid, other =>
+            Assert.Equal(50ul, CoreStorage.Verify([other, real], Four, DomainTenant.DefaultName, Now).Single().Channels[0].First));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(1_000)]
+    public void One_core_cannot_move_the_start_of_the_history(ulong claimed)
+    {
+        var scope = new ReportScope(
+            Four, DomainTenant.Default, Now, Now, [StorageOf(0, claimed), StorageOf(1, 50), StorageOf(2, 50), StorageOf(3, 50)]);
+        Assert.Equal(50ul, scope.FindPositions(2_000)!.First);
+    }
+
+    [Fact]
+    public void Ten_thousand_sources_fit_and_a_flood_of_them_is_marked_as_cut()
+    {
+        var table = new EventFigures(new(Four, DomainTenant.Default, Now, Now, [])).Sources;
+        for (var number = 0; number < 20_000; number++)
+        {
+            if (number == 10_000) Assert.False(table.IsCut);
+            table.Add($"web-{number}.fra.prod.example.com", "systemd-logind", "192.168.100.200", Now, Now, 1_000_000_000L);
+        }
+
+        Assert.True(table.IsCut);
+    }
+
+    [Fact]
+    public void A_read_that_several_cores_record_counts_once_and_not_for_a_user_whom_an_operator_names()
+    {
+        var tally = new AccessTally(DomainTenant.Default);
+        foreach (var core in new[] { "core/core0", "core/core1", "core/core1" })
+            tally.Add(new(Now, AuditAction.Read) { Claimant = core, Client = "operator/eve", User = "ann" }, Now);
+        tally.Add(new(Now, AuditAction.SignInFailed) { Claimant = "console/web", User = "ann" }, Now);
+        var rows = tally.ToTables().People.Rows.Select(row => $"{row["who"]} {row["reads"]} {row["failed_sign_ins"]}");
+        Assert.Equal(["ann 0 1", "eve 2 0"], rows);
+    }
+
+    private static DomainNode CoreOf(Key key, int index) =>
+        new(new((ushort)index), $"core{index}", NodeRole.Core, [], null, default, new(null!, key.PublicKey));
+
+    private static CoreStorage StorageOf(int core, ulong first) =>
+        new($"core{core}", DomainTenant.DefaultName, Now, [new("", 30, first, IsEvicted: false)]);
+}
