@@ -69,3 +69,10 @@
       find: 'Feature.Tokens'
       replace: 'Feature.Audit'
   test: TokenTests.Level_2_has_neither_the_decision_nor_the_state
+
+- name: A token gets the right to read alarms at a released level
+  patches:
+    - file: src/Replicated/Tokens/TokensHandler.cs
+      find: 'domain.Has(Feature.AlarmTokens)'
+      replace: 'true'
+  test: TokenTests.Only_level_4_stores_the_right_to_read_alarms

@@ -43,6 +43,19 @@ public sealed class TokenTests
     }
 
     [Fact]
+    public void Only_level_4_stores_the_right_to_read_alarms()
+    {
+        var analyst = Token("analyst") with { Alarms = true };
+        Assert.Equal(RejectionCodes.Invalid, Create(analyst));
+        _rig = new(FeatureLevels.Level4);
+        Assert.Null(Create(analyst));
+        Assert.Null(Create(Token("script")));
+        var snapshot = _rig.Test.Snapshot();
+        (_rig = new(FeatureLevels.Level4) { Second = _rig.Second }).Test.Restore(snapshot);
+        Assert.Equal([true, null], Tokens.Current.Tokens.Select(token => token.Alarms));
+    }
+
+    [Fact]
     public void Their_number_is_bounded()
     {
         for (var i = 0; i < TokenApi.TokensMax; i++) Assert.Null(Create(Token($"t{i}")));
