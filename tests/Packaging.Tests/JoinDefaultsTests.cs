@@ -17,6 +17,8 @@ public sealed class JoinDefaultsTests(Packages packages)
         await machine.RunAsync("""
             test -z "$(grep -rl 'PRIVATE KEY' /etc/massif/nodes /etc/massif/start-wardens)"
             find /etc/massif -name key.pem.host.cred -exec systemd-creds decrypt --name=host-key.pem {} - ';' | grep -c 'PRIVATE KEY'
+            massif release require | grep '^Watched: core1, edge1'
+            grep -qzFf /run/massif-start-edge1.env /proc/$(systemctl show -P MainPID massif-edge@edge1)/environ
             massif check-config /etc/massif/nodes/*/node.yaml
             """);
 

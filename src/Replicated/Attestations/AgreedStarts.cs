@@ -34,7 +34,7 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     private bool IsRolledBack => domain.RestartState is not null && _state.Epoch != domain.Epoch;
 
     /// <summary>Returns the key that identifies a node's warden; null if it has none.</summary>
-    public static string? WardenOf(DomainNode node) => node?.Warden is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
+    public static string? WardenOf(DomainNode node) => node?.Attester is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
 
     /// <summary>Returns the state of a node at an agreed time; null if it is not watched, or it is too early for another alarm.</summary>
     public StartStanding? StandingOf(DomainNode node, long time)
@@ -105,9 +105,10 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
 
     private static Account NewAccount(DomainNode node) => new(WardenOf(node)!, Ids: "", Revision: 0, Alarms: 0, QuietUntil: 0);
 
-    // AT7
+    // AT7. A start warden may be registered without being installed, so it counts only once it has announced a start.
     private bool IsWatched(DomainNode node, Account? account) =>
         WardenOf(node) is not null && !IsRolledBack && account is not { Ids: null }
+        && (node.Warden is not null || account?.Ids?.Length > 0)
         && (domain.RequiresAttestation ?? account?.Ids?.Length > 0);
 
     private Account? AccountOf(DomainNode node) =>

@@ -17,6 +17,11 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
     /// <summary>The signer in its attestations.</summary>
     public const string NoSigner = "none";
 
+    private const int FailuresPerWarning = 12;
+
+    // The cores wait two minutes for the announcement of a start.
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+
     private readonly WardenLog _log = new(logger);
 
     private string NodeHome => $"/etc/massif/nodes/{id}";
@@ -55,6 +60,7 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
             ? new Attestation(0, new(list.Version, list.Serial, list.Digest, NoSigner, ConfigurationDigest()), null, null)
             : LaunchReport.Rejected(["the node runs anyway", .. errors], 0, null);
         if (errors.Count > 0) _log.Error("start_rejected", $"{id} starts without attestation: {string.Join("; ", errors)}");
+        else AtomicFile.Write(VariablesOf(id), $"{StartIds.Variable}={new StartLog(Data, _log).Draw()}\n", isPrivate: true);
         AtomicFile.Write(ResultFile, ApiJson.Write(result), isPrivate: true);
         await Subprocess.CallAsync(new("systemctl", ["restart", "--no-block", UnitOf(id)]));
         return errors.Count == 0;
@@ -73,6 +79,7 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
         using var own = CertificateForm.SelfSigned(keys.Tls, known.Name, DomainTrust.WardenRole, id, TimeProvider.System.GetUtcNow());
         using var certificate = own.CopyWithPrivateKey(keys.Tls);
         var follower = new DomainFollower(known, certificate) { Remember = Store };
+        var starts = new StartLog(Data, _log).Recent;
         for (var failures = 1; ; failures++)
         {
             await follower.CatchUpAsync(cancel);
@@ -84,9 +91,12 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
 
             using var client = follower.Connect();
             var poster = new Poster(client, follower.Current, Claim.NameOfWarden(id), keys.Signature);
-            if (await AttestClient.PostAsync(poster, result with { KeyEpoch = node.Since }, cancel) is not { } rejection) return;
-            if (failures > 3) _log.Warn("not_attested", $"the start of {id} is not in the ledger yet: {rejection.Message}");
-            await Task.Delay(RestartRule.DelayAfter(failures), cancel);
+            var rejection = (starts.Count > 0 ? await AttestClient.AnnounceAsync(poster, starts, cancel) : null)
+                ?? await AttestClient.PostAsync(poster, result with { KeyEpoch = node.Since }, cancel);
+            if (rejection is null) return;
+            if (failures % FailuresPerWarning == 0)
+                _log.Warn("not_attested", $"the start of {id} is not in the ledger yet: {rejection.Message}");
+            await Task.Delay(Pause, cancel);
         }
 
         void Store(IReadOnlyList<ChainStep> steps)
