@@ -6,10 +6,11 @@ namespace Massif.Architecture.Tests;
 public sealed partial class RecipeTests
 {
     [Theory]
-    [InlineData("docs/collect/README.md")]
-    [InlineData("docs/collect/inputs/syslog.md")]
-    [InlineData("docs/collect/inputs/relp.md")]
-    public void The_page_has_an_rsyslog_recipe(string document) => Assert.NotEmpty(ActionsIn(Path.Combine(Repository.Root, document)));
+    [InlineData("omfwd")]
+    [InlineData("omrelp")]
+    public void The_syslog_page_has_an_rsyslog_recipe(string module) => Assert.Contains(
+        ActionsIn(Path.Combine(Repository.Root, "docs/collect/inputs/syslog.md")),
+        action => action.Contains(module, StringComparison.Ordinal));
 
     [Fact]
     public void Rsyslog_keeps_its_lines_while_the_edge_is_away()

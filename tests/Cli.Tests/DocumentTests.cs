@@ -9,16 +9,12 @@ public sealed partial class DocumentTests : IDisposable
     private readonly TemporaryDirectory _directory = new();
 
     [Theory]
-    [InlineData("collect/inputs/README.md", 2)]
-    [InlineData("collect/inputs/syslog.md", 1)]
-    [InlineData("collect/inputs/relp.md", 1)]
-    [InlineData("collect/inputs/files.md", 1)]
-    [InlineData("collect/inputs/journal.md", 1)]
+    [InlineData("collect/inputs/README.md", 1)]
+    [InlineData("collect/inputs/syslog.md", 3)]
+    [InlineData("collect/inputs/files.md", 3)]
     [InlineData("collect/inputs/integrity.md", 1)]
     [InlineData("collect/inputs/containers.md", 1)]
-    [InlineData("collect/inputs/stdin.md", 1)]
     [InlineData("collect/inputs/http.md", 1)]
-    [InlineData("collect/inputs/gelf.md", 1)]
     [InlineData("collect/pipeline.md", 1)]
     [InlineData("collect/probes.md", 1)]
     public async Task A_node_can_have_each_example_for_an_edge(string document, int count)

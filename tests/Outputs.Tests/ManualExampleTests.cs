@@ -10,8 +10,8 @@ public sealed class ManualExampleTests
     [Theory]
     [InlineData("s3.md", 0, Output)]
     [InlineData("tickets.md", 0, Output + "    send: incidents\n")]
-    [InlineData("template.md", 0, "")]
-    [InlineData("template.md", 1, Output + "    to:\n      kind: syslog\n      host: siem.example\n")]
+    [InlineData("formats.md", 0, "")]
+    [InlineData("formats.md", 1, Output + "    to:\n      kind: syslog\n      host: siem.example\n")]
     public void An_example_is_valid_and_survives_a_change_of_the_outputs(string page, int index, string before)
     {
         var root = new DirectoryInfo(AppContext.BaseDirectory);

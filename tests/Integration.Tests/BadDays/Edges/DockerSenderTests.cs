@@ -45,7 +45,7 @@ public sealed class DockerSenderTests
 
     private static IEnumerable<string> OptionsOfManual(string address)
     {
-        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs/collect/inputs/forward.md"));
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs/collect/inputs/shippers.md"));
         var options = Regex.Matches(page.Split("```sh")[1].Split("```")[0], @"(--log-\w+) '?([^ ']+)");
         return options.SelectMany(option => option.Groups.Values.Skip(1))
             .Select(word => word.Value.Replace("edge1.example", address, StringComparison.Ordinal));
