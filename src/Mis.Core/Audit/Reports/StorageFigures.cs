@@ -30,7 +30,9 @@ internal sealed class StorageFigures(ReportScope scope, AgreedFacts state, DateT
     public AuditTable ListCopies()
     {
         var table = new AuditTable(
-            "copies", "What each core states", "core channel configured_days oldest_hot oldest_cold ever_deleted_early last_early_deletion");
+            "copies",
+            "What each core states",
+            "core channel configured_days oldest_hot oldest_cold ever_deleted_early last_early_deletion");
         foreach (var core in scope.Archives)
         {
             foreach (var (name, own) in scope.Channels.Select(name => (name, core.Of(name)!)))

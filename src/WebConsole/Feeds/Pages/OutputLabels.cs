@@ -33,6 +33,7 @@ internal static class OutputLabels
         ("slack", "url_file") => Secret("Webhook URL file", "the URL of the incoming webhook", "slack.url"),
         ("teams", "url_file") => Secret("Webhook URL file", "the URL of the channel's workflow", "teams.url"),
         ("pagerduty", _) when IsSecret(key) => Secret("Integration key file", "the service's Events API v2 key", "pagerduty.key"),
+        ("pagerduty", "region") => new("Region", "Enter eu if the account is in PagerDuty's EU service region."),
         ("matrix", "url") => new("Homeserver URL", "The server of the account that posts.", "https://matrix.example.org"),
         ("matrix", "room") => new("Room", "An unencrypted room to which that account is invited.", "#soc:example.org"),
         ("webhook", "url") => new("URL", "Receives each incident as JSON.", "https://tool.example.org/incident"),
