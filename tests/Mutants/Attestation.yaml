@@ -83,3 +83,10 @@
       find: 'IsRolledBack ? NewAccount(node) with { Ids = null } : AccountOf(node)'
       replace: 'AccountOf(node)'
   test: AgreedStartsTests.After_a_restore_a_node_is_watched_only_once_its_warden_has_announced_again
+
+- name: A start warden can post on the topics of a full warden
+  patches:
+    - file: src/Domain/Changes/Post.cs
+      find: 'StartWardenTopics.Contains(topic)'
+      replace: 'StartWardenTopics.Length > 0'
+  test: AgreedStartsTests.A_start_warden_can_post_only_about_starts

@@ -13,6 +13,9 @@ public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, stri
     /// <summary>The only topic on which a gateway can post. The handlers of the others need not expect one.</summary>
     public const string ReportTopic = "reports";
 
+    // The handlers of the other topics take a warden for a full one, which has custody and renews its node.
+    private static readonly string[] StartWardenTopics = ["attest", StartIds.Topic];
+
     /// <summary>Gets whether a gateway signed it.</summary>
     public bool IsFromGateway { get; init; }
 
@@ -28,6 +31,7 @@ public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, stri
             && domain.Find(id) is { } node
             && claim.Text.Split('\n', 3) is [var qualified, var body, ""] && DomainTenant.Split(qualified) is var (tenant, topic)
             && (role != "gateway" || (node.Role == NodeRole.Gateway && topic == ReportTopic && domain.Has(Feature.ScheduledReports)))
+            && (role != "warden" || node.StartWarden is null || node.Warden is not null || StartWardenTopics.Contains(topic))
             ? new(node, role == "warden", topic, body) { Tenant = tenant, IsFromGateway = role == "gateway" }
             : null;
 }

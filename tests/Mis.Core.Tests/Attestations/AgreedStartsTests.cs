@@ -38,6 +38,18 @@ public sealed class AgreedStartsTests : IDisposable
     }
 
     [Theory]
+    [InlineData(StartIds.Topic, true)]
+    [InlineData(Contracts.Attestation.Topic, true)]
+    [InlineData("custody", false)]
+    public void A_start_warden_can_post_only_about_starts(string topic, bool isValid)
+    {
+        var core = _domain.Nodes[0];
+        var domain = DomainEdit.Next(_domain, [core with { Warden = null, StartWarden = core.Warden }]);
+        var post = Claim.SignPost(domain, "warden/core1", _keys.Signature, DateTimeOffset.UnixEpoch, topic, "{}");
+        Assert.Equal(isValid, Claim.Verify(post, domain) is null);
+    }
+
+    [Theory]
     [InlineData(null, false, true)]
     [InlineData(true, true, true)]
     [InlineData(false, false, false)]
