@@ -3579,6 +3579,89 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/audit/storage:
+    get:
+      operationId: getAuditStorage
+      summary: Get this core's signed statement of what its archive has
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignedStorage'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/audit/report:
+    post:
+      operationId: createAuditReport
+      summary: Compute and sign the report for auditors
+      parameters:
+      - name: since
+        in: query
+        required: false
+        description: The start of the period.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: until
+        in: query
+        required: false
+        description: Its end.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: now
+        in: query
+        required: false
+        description: The client's time, which must be within five minutes of the core's.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: size
+        in: query
+        required: false
+        description: The size of a recent checkpoint of the ledger.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      requestBody:
+        required: true
+        description: A JSON array with the recent storage statements of at least f + 1 cores.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AuditReportResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "422":
+          $ref: '#/components/responses/Error'
+        "500":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
 components:
   securitySchemes:
     certificate:
@@ -4287,6 +4370,22 @@ components:
         configuration:
           type: string
           description: SHA-256 of the list of the node's configuration files, in hex.
+    AuditReportResponse:
+      type: object
+      description: A report with one core's signatures.
+      required: [page, data, signatures]
+      properties:
+        page:
+          type: string
+          description: The report as HTML.
+        data:
+          type: string
+          description: The same as JSON.
+        signatures:
+          type: array
+          items:
+            type: string
+          description: The log signature and the cosignature.
     CaseAlarm:
       type: object
       description: The summary of an alarm.
@@ -7626,6 +7725,20 @@ components:
         signature:
           type: string
           description: The signature over the time and the hashes of the state and the description, in base64.
+    SignedStorage:
+      type: object
+      description: What one core says about its archive.
+      required: [core, statement, signature]
+      properties:
+        core:
+          type: string
+          description: Its ID.
+        statement:
+          type: string
+          description: JSON in base64, which only cores read.
+        signature:
+          type: string
+          description: Its cosignature, as a line of a signed note.
     SigningDealing:
       type: object
       description: 'The text of a decision of the kind `signing`: an RSA key and its shares. Numbers are big-endian.'
