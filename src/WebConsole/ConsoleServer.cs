@@ -171,7 +171,11 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
             options.Key?.Domain ?? options.Domain));
         services.AddSingleton(provider => new QueryRoute(provider.GetRequiredService<TokenAccess>(), options.Time));
-        McpRoute.Add(services, options);
+        McpRoute.Add(services, (cores, readsAlarms) => new(cores, options.Key?.Domain ?? options.Domain, readsAlarms)
+        {
+            Home = options.Home,
+            ReadOwnRules = () => options.OwnRules,
+        });
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));

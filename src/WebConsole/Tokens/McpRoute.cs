@@ -12,13 +12,16 @@ namespace Massif.WebConsole.Tokens;
 /// <summary>Serves <see cref="Gate.McpPath"/>: the Model Context Protocol over Streamable HTTP, without sessions.</summary>
 internal static class McpRoute
 {
-    public static void Add(IServiceCollection services, ConsoleOptions options) => services.AddMcpServer().WithHttpTransport(http =>
+    /// <summary>Returns the caller that a token is: its view of the cores, and whether it may read more than events.</summary>
+    public delegate Caller CallerFactory(VotingClient cores, bool readsAlarms);
+
+    public static void Add(IServiceCollection services, CallerFactory createCaller) => services.AddMcpServer().WithHttpTransport(http =>
     {
         http.Stateless = true;
         http.ConfigureSessionOptions = (context, server, _) =>
         {
             var access = context.RequestServices.GetRequiredService<TokenAccess>();
-            ToolServer.Configure(server, new TokenHost(access, context.Features.GetRequiredFeature<TokenRequest>(), options));
+            ToolServer.Configure(server, new TokenHost(access, context.Features.GetRequiredFeature<TokenRequest>(), createCaller));
             return Task.CompletedTask;
         };
     });
@@ -56,7 +59,7 @@ internal static class McpRoute
         }
     }
 
-    private sealed class TokenHost(TokenAccess access, TokenRequest request, ConsoleOptions options) : IToolHost
+    private sealed class TokenHost(TokenAccess access, TokenRequest request, CallerFactory createCaller) : IToolHost
     {
         public async Task<ToolAnswer> RunAsync(ToolCall call, Func<Caller, Task<ToolAnswer>> run, CancellationToken cancel)
         {
@@ -72,10 +75,6 @@ internal static class McpRoute
             }
         }
 
-        private Caller CallerOf(VotingClient cores) => new(cores, options.Key?.Domain ?? options.Domain, request.Token.Alarms == true)
-        {
-            Home = options.Home,
-            ReadOwnRules = () => options.OwnRules,
-        };
+        private Caller CallerOf(VotingClient cores) => createCaller(cores, request.Token.Alarms == true);
     }
 }
