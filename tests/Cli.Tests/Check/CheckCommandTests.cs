@@ -192,7 +192,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         Assert.Equal(1, code);
         const string Untested =
             "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, backup, links, members, diversity, " +
-            "custody, outages, renewals, blocking, geoip, collectors, fleet, evidence, signing, events, order, outputs\n";
+            "custody, outages, renewals, blocking, geoip, collectors, fleet, evidence, signing, reports, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }
