@@ -14,7 +14,7 @@ public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, stri
     public const string ReportTopic = "reports";
 
     // The handlers of the other topics take a warden for a full one, which has custody and renews its node.
-    private static readonly string[] StartWardenTopics = ["attest", StartIds.Topic];
+    private static readonly string[] StartWardenTopics = ["attest", "starts"];
 
     /// <summary>Gets whether a gateway signed it.</summary>
     public bool IsFromGateway { get; init; }
