@@ -69,13 +69,14 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
 
         await using var otto = await domain.Team.OpenAsync("otto", PersonRole.Operator, "/response");
         var active = otto.Page.GetByRole(AriaRole.Region, new() { Name = "Active contexts" });
-        await otto.Page.GetByText("<b>finance</b>").WaitForAsync();
         await PressAsync(active, "Approve", "Confirm");
         await active.GetByText("active, not confirmed").WaitForAsync();
         await active.GetByText("sent, not confirmed yet").WaitForAsync();
         await otto.CheckBothAsync("response policy");
         await PressAsync(active, "End", "Confirm");
         await active.GetByText("No context is active").WaitForAsync();
+        await otto.Page.GetByRole(AriaRole.Link, new() { Name = "Assets and zones" }).ClickAsync();
+        await otto.Page.GetByText("<b>finance</b>").WaitForAsync();
     }
 
     [ToolFact("chromium")]
