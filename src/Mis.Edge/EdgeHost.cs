@@ -443,6 +443,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         if (session.EnrolledAs is null && tenant is { IsOwner: false }) agent = AgentWatch.KeyOf(tenant.Name, agent);
         else if (!Modules.Fleet.RecordContact(agent, session, now)) return;
         Agents.OnHeard(agent, now.Now);
+        if (Agents.TakeReturn(agent)) _reports.ReportReturn(agent, Modules.Fleet.Link.View?.Roster, now);
         if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }
 
@@ -450,8 +451,14 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     private void OnAgentAtPartner(in EdgeInput message, in ClockReading now)
     {
         var agent = Encoding.UTF8.GetString(message.Bytes.Span);
-        if (message.Count == 0) Agents.OnHeard(agent, now.Now, isAtPartner: true);
-        else Agents.Forget(agent);
+        if (message.Count != 0)
+        {
+            Agents.Forget(agent);
+            return;
+        }
+
+        Agents.OnHeard(agent, now.Now, isAtPartner: true);
+        if (Agents.TakeReturn(agent)) _reports.ReportReturn(agent, Modules.Fleet.Link.View?.Roster, now);
     }
 
     private void TakePublished(in EdgeInput bundle, in ClockReading now)

@@ -126,6 +126,9 @@ public static class EventActions
     /// <summary>Gets the word for an agent that has stopped sending heartbeats.</summary>
     public static EventWord AgentDown { get; } = EventWord.Of("agent_down");
 
+    /// <summary>Gets the word for such an agent that sends again.</summary>
+    public static EventWord AgentBack { get; } = EventWord.Of("agent_back");
+
     /// <summary>Gets the word for a collector whose rounds keep failing.</summary>
     public static EventWord CollectorFailed { get; } = EventWord.Of("collector_failed");
 

@@ -12,7 +12,7 @@ internal static class SentActions
     {
         EventActions.Loss, EventActions.ClockStepped, EventActions.ClockSkewed, EventActions.ClockRecovered, EventActions.SourceSilent,
         EventActions.SourceBack, EventActions.AgentDown, EventActions.ParserFailed, EventActions.PairChanged, EventActions.PathModeChanged,
-        EventActions.PathBlamed, EventActions.BlockingChanged, EventActions.StatusReported,
+        EventActions.PathBlamed, EventActions.BlockingChanged, EventActions.StatusReported, EventActions.AgentBack,
     }.Select(word => word.Text).ToHashSet(StringComparer.Ordinal);
 
     // Probes cache their choices by the identity of a word. Threads that race store equal or unrelated words, which is harmless.

@@ -24,6 +24,7 @@ public sealed class AgentWatch
     private const char TenantEnd = '\n'; // The name of an agent is printable, so none can claim a tenant with it.
 
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal); // The value of _checks at that time.
+    private readonly HashSet<string> _down = new(StringComparer.Ordinal);
     private readonly Counters.Counter _watched;
     private readonly Counters.Counter _unwatched;
     private long _checks;
@@ -77,6 +78,16 @@ public sealed class AgentWatch
         _lastHeard.Remove(agent);
         _watched.Value = _lastHeard.Count;
     }
+
+    /// <summary>Remembers that an agent was reported as down, until the edge restarts.</summary>
+    public void AwaitReturn(string agent)
+    {
+        if (_down.Count == AgentsMax) _down.Clear(); // Most of so many will never return.
+        _down.Add(agent);
+    }
+
+    /// <summary>Returns whether an agent was reported as down, and forgets that.</summary>
+    public bool TakeReturn(string agent) => _down.Count > 0 && _down.Remove(agent);
 
     /// <summary>Returns the agents that have reached the timeout, sorted.</summary>
     /// <param name="now">The time.</param>

@@ -170,10 +170,25 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             }
 
             pair?.OnAgent(key, isDown: true);
-            var draft = path.BeginInternal(EventActions.AgentDown, $"no heartbeat from the agent on {agent} for a minute", now);
-            draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent));
-            path.Pipeline?.Anonymise(draft);
-            path.AddInternal(now, named);
+            agents.AwaitReturn(key);
+            ReportAgent(EventActions.AgentDown, $"no heartbeat from the agent on {agent} for a minute", (named, agent), now);
         }
+    }
+
+    /// <summary>Reports the end of an agent's outage.</summary>
+    public void ReportReturn(string key, FleetRoster? roster, in ClockReading now)
+    {
+        var (named, agent) = AgentWatch.Split(key);
+        named ??= roster?.Find(agent)?.Tenant;
+        if (named is not null && path.Parts.Domain.WhyNotServed(path.Parts.Domain[path.Parts.Self], named) is not null) return;
+        ReportAgent(EventActions.AgentBack, $"the agent on {agent} is sending again", (named, agent), now);
+    }
+
+    private void ReportAgent(EventWord action, string message, (string? Tenant, string Name) agent, in ClockReading now)
+    {
+        var draft = path.BeginInternal(action, message, now);
+        draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent.Name));
+        path.Pipeline?.Anonymise(draft);
+        path.AddInternal(now, agent.Tenant);
     }
 }

@@ -44,6 +44,17 @@ public sealed class AgentDownTests : IDisposable
     }
 
     [Fact]
+    public void The_return_of_a_reported_agent_is_reported_once()
+    {
+        Heartbeat("web-1");
+        Assert.Empty(Pass(70, "agent_back"));
+        Heartbeat("web-1");
+        Assert.Equal(["web-1"], Pass(10, "agent_back"));
+        Heartbeat("web-1");
+        Assert.Equal(["web-1"], Pass(10, "agent_back"));
+    }
+
+    [Fact]
     public void Messages_count_while_heartbeats_are_stuck_behind_them()
     {
         Heartbeat("web-1");
@@ -158,12 +169,12 @@ public sealed class AgentDownTests : IDisposable
     }
 
     /// <summary>Lets time pass, and returns all agents that were reported so far.</summary>
-    private List<string> Pass(int seconds)
+    private List<string> Pass(int seconds, string report = "agent_down")
     {
         for (var i = 0; i < seconds; i++) _it.Pass(1_000);
         return
         [
-            .. _it.Deliver().Where(one => one.TryGetProperty("event.action", out var action) && action.GetString() == "agent_down")
+            .. _it.Deliver().Where(one => one.TryGetProperty("event.action", out var action) && action.GetString() == report)
                 .Select(one => one.GetProperty("host.name").GetString()!),
         ];
     }
