@@ -282,7 +282,7 @@ public enum Feature
     /// <summary>The cores keep schedules of reports, and which of their periods were delivered.</summary>
     ScheduledReports,
 
-    /// <summary>The cores sign a report for auditors.</summary>
+    /// <summary>The cores sign a report for auditors, and the ledger records the outages of nodes for it.</summary>
     AuditReports,
 
     /// <summary>The cores raise an alarm for a node whose start its warden has not announced.</summary>

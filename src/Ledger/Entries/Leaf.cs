@@ -51,9 +51,18 @@ public static class LeafKind
     /// <summary>Counts and commits to what got no entries, because a quota was used up.</summary>
     public const string Summary = "summary";
 
+    /// <summary>The start or the end of a node's outage. The fields are the node, and one of the next two words.</summary>
+    public const string Outage = "outage";
+
+    /// <summary>The word for the start of an outage.</summary>
+    public const string OutageBegan = "began";
+
+    /// <summary>The word for its end.</summary>
+    public const string OutageEnded = "ended";
+
     /// <summary>Gets all kinds.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Redact, Restart, Seal, Summary];
+        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Outage, Redact, Restart, Seal, Summary];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>

@@ -155,6 +155,10 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     internal void Erase(IEnumerable<long> indexes, string? tenant = null) =>
         Append(LeafKind.Erase, Leaf.FieldsOfErasure(indexes, tenant), []);
 
+    /// <summary>Appends the leaf for the start or the end of a node's outage.</summary>
+    internal void AddOutage(string tenant, string node, bool isDown) =>
+        Append(LeafKind.Outage, Leaf.FieldsOf(tenant, node, isDown ? LeafKind.OutageBegan : LeafKind.OutageEnded), []);
+
     /// <summary>Appends the leaf for some redactions of one erasure.</summary>
     internal void Redact(long erasure, DomainTenant tenant, IEnumerable<Redaction> redactions)
     {

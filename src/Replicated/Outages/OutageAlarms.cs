@@ -7,6 +7,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Formats;
+using Massif.Replicated.Ledgers;
 
 namespace Massif.Replicated.Outages;
 
@@ -23,6 +24,9 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
 
     /// <summary>Gets what unpacks the batches. Tenants share one.</summary>
     internal BatchUnpacker Unpacker { get; init; } = new();
+
+    /// <summary>Gets the ledger that records the outages of nodes; null without <see cref="Feature.AuditReports"/>.</summary>
+    internal AgreedLedger? Ledger { get; init; }
 
     /// <inheritdoc />
     public string Name => "outages";
@@ -52,6 +56,7 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
         var phase = PhaseOf(node);
         if (statement != phase.EndedBy(node)) return; // A repeat, or a statement for another application.
         _phases[node] = phase.Next;
+        Ledger?.AddOutage(domain.Tenant.Name, domain.Nodes[node].Id, phase.Next.IsDown);
         if (!phase.IsDown) alarms.OnAlarm(Alarm.Of(BuiltInRule.NodeDown, domain.Nodes[node].Id, time));
     }
 

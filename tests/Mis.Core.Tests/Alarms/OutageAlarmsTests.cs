@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Outages;
 
@@ -36,6 +37,22 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
         Assert.NotEmpty(alarm.Description);
         Cut(downAgain);
         Assert.Equal(2, _raised.DistinctBy(one => one.Id).Count());
+    }
+
+    [Theory]
+    [InlineData(FeatureLevels.Level3)]
+    [InlineData(FeatureLevels.Level4, "edge1 began", "edge1 ended")]
+    public void The_ledger_records_the_start_and_the_end_of_an_outage(int level, params string[] expected)
+    {
+        var core = new TestState(_test.At(level));
+        foreach (var changes in new uint[] { 0, 0, 1, 1 })
+        {
+            foreach (var application in core.State.Applications) application.BeginCut(_time);
+            core.State.Get<OutageAlarms>().Confirm(new NodePhase(changes).EndedBy(Edge), _time);
+        }
+
+        var outages = core.Ledger.Leaves.Where(leaf => leaf.Kind == LeafKind.Outage);
+        Assert.Equal(expected, outages.Select(leaf => string.Join(' ', leaf.Fields)));
     }
 
     [Fact]
