@@ -141,3 +141,45 @@
       find: 'Math.Max(Votes.Highest(firsts), Votes.Lowest(firsts))'
       replace: 'firsts.Max()'
   test: AuditScopeTests.One_core_cannot_move_the_start_of_the_history
+
+- name: An audit report believes dates that a reset has shown to be wrong
+  patches:
+    - file: src/Mis.Core/Audit/Reports/LedgerOutline.cs
+      find: 'time > reset.To) time = reset.To;'
+      replace: 'time < reset.LastRight) time = leaf.When;'
+  test: AuditLedgerTests.Entries_with_a_wrong_date_count_at_the_time_of_the_reset
+
+- name: An audit report is complete although a wrong time spans its end
+  patches:
+    - file: src/Mis.Core/Audit/Reports/LedgerFigures.cs
+      find: 'reset.LastRight < scope.Until)'
+      replace: 'reset.To < scope.Until)'
+  test: AuditLedgerTests.A_wrong_time_that_may_have_begun_in_the_period_and_ended_after_it_makes_it_incomplete
+
+- name: An audit report counts the reads that one core claims
+  patches:
+    - file: src/Mis.Core/Audit/Reports/AccessTally.cs
+      find: 'votes.Highest(alike.Select(one => one.Value.Count)),'
+      replace: 'alike.Max(one => one.Value.Count),'
+  test: AccessTallyTests.One_core_can_neither_accuse_nor_displace_anyone
+
+- name: One core makes an audit report incomplete
+  patches:
+    - file: src/Mis.Core/Audit/Reports/StorageFigures.cs
+      find: 'cut.Count >= scope.Votes.OneCorrect'
+      replace: 'cut.Count >= 1'
+  test: AuditScopeTests.One_core_cannot_make_the_list_of_gaps_incomplete
+
+- name: An audit report uses a malformed statement
+  patches:
+    - file: src/Mis.Core/Audit/Reports/CoreStorage.cs
+      find: '&& Channels.All(channel => channel is not null)'
+      replace: ''
+  test: AuditScopeTests.Only_recent_signed_statements_about_the_tenant_count
+
+- name: The ledger records outages below its feature level
+  patches:
+    - file: src/Replicated/Outages/ReplicatedOutages.cs
+      find: 'Feature.AuditReports'
+      replace: 'Feature.Outages'
+  test: OutageAlarmsTests.The_ledger_records_the_start_and_the_end_of_an_outage

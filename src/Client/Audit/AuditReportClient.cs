@@ -29,8 +29,8 @@ public sealed class AuditReportClient(VotingClient client, DomainDescription dom
         }
     }
 
-    private static LedgerGapException Failure(IEnumerable<string?> errors) =>
-        new($"fewer than f + 1 cores signed the same report ({string.Join("; ", errors.OfType<string>().Distinct())}); see: massif status");
+    private static LedgerGapException Failure(string what, IEnumerable<string?> errors) =>
+        new($"{what} ({string.Join("; ", errors.OfType<string>().Distinct())}); see: massif status");
 
     private async Task<AuditFile> CreateOnceAsync(DateTimeOffset since, DateTimeOffset until, CancellationToken cancel)
     {
@@ -50,7 +50,8 @@ public sealed class AuditReportClient(VotingClient client, DomainDescription dom
                 end.CancelAfter(client.Options.LongestTimeout + TimeProvider.System.GetElapsedTime(began));
         }
 
-        return Agreed() ?? throw Failure(answers.Select(one => one.Error ?? "a core's report is unconfirmed"));
+        var errors = answers.Select(one => one.Error ?? "a core's report is unconfirmed");
+        return Agreed() ?? throw Failure("fewer than f + 1 cores signed the same report", errors);
 
         AuditFile? Agreed() => client.Options.Votes.Group(answers.Select(one => one.File).OfType<AuditFile>(), file => file.Note)
             .Select(alike => alike.First() with { Signatures = [.. alike.SelectMany(file => file.Signatures)] }).FirstOrDefault();
@@ -77,11 +78,10 @@ public sealed class AuditReportClient(VotingClient client, DomainDescription dom
     private async Task<byte[]> ReadStatementsAsync(CancellationToken cancel)
     {
         var responses = await Task.WhenAll(client.Connections.Select(core => core.GetBytesAsync(AuditReportApi.Storage.Path, cancel)));
-        var statements = responses
-            .Select(one => one.Bytes is { Length: <= AuditReportApi.MaxStatementLength } json ? ApiJson.TryRead<SignedStorage>(json) : null)
-            .OfType<SignedStorage>().ToList();
-        if (statements.Count < client.Options.OneCorrect) throw Failure(responses.Select(one => one.Error));
-        return Encoding.UTF8.GetBytes(ApiJson.Write(statements));
+        var statements = responses.Select(one => SignedStorage.Rewrite(one.Bytes)).OfType<string>().ToList();
+        if (statements.Count <= 2 * client.Options.Votes.Faults)
+            throw Failure("fewer than 2f + 1 cores described their archives", responses.Select(one => one.Error));
+        return Encoding.UTF8.GetBytes($"[{string.Join(',', statements)}]");
     }
 
     private bool IsSignedBy(string core, AuditFile file) =>

@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Domain;
 
 namespace Massif.Contracts;
@@ -23,7 +24,7 @@ public static class AuditReportApi
     public static ApiEndpoint<AuditReportRequest, AuditReportResponse> Report { get; } =
         new("createAuditReport", "/v1/audit/report", "Compute and sign the report for auditors")
         {
-            Body = "A JSON array with the recent storage statements of at least f + 1 cores.",
+            Body = "A JSON array with the recent storage statements of at least 2f + 1 cores.",
             Errors = [400, 404, 422, 500],
             Tenancy = Tenancy.PerTenant,
         };
@@ -33,7 +34,18 @@ public static class AuditReportApi
 /// <param name="Core">Its ID.</param>
 /// <param name="Statement">JSON in base64, which only cores read.</param>
 /// <param name="Signature">Its cosignature, as a line of a signed note.</param>
-public sealed record SignedStorage(string Core, string Statement, string Signature);
+public sealed record SignedStorage(string Core, string Statement, string Signature)
+{
+    /// <summary>Returns a core's response as it goes into a request; null if it is malformed, or too long in that form.</summary>
+    /// <remarks>Escaping can make it several times longer, with which a faulty core could have every request refused.</remarks>
+    public static string? Rewrite(byte[]? response)
+    {
+        if (response is null or { Length: > AuditReportApi.MaxStatementLength }) return null;
+        if (ApiJson.TryRead<SignedStorage>(response) is not { } signed) return null;
+        var json = ApiJson.Write(signed);
+        return Encoding.UTF8.GetByteCount(json) <= AuditReportApi.MaxStatementLength ? json : null;
+    }
+}
 
 /// <summary>Selects a report. Times are milliseconds since 1970 UTC.</summary>
 /// <param name="Since">The start of the period.</param>

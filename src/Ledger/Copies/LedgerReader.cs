@@ -39,15 +39,19 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
             foreach (var entry in (await ReadBundleAsync(bundle, 0, filter, cancel)).Reverse()) yield return entry;
     }
 
-    /// <summary>Returns the entries of one bundle from an index on that have one of some kinds, and that a filter accepts.</summary>
+    /// <summary>Returns the leaves of one bundle that have one of some kinds.</summary>
     /// <remarks>Other leaves are not parsed, which makes a pass over millions of seals fast.</remarks>
-    public async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(
-        long bundle, long first, IReadOnlyList<string> kinds, Func<Leaf, bool> filter, CancellationToken cancel)
+    public async Task<IEnumerable<(long Index, Leaf Leaf)>> ReadLeavesAsync(
+        long bundle, IReadOnlyList<string> kinds, CancellationToken cancel) =>
+        from one in (await tree.ReadBundleAsync(bundle, cancel)).Index()
+        where kinds.Any(kind => Leaf.IsOf(one.Item, kind))
+        select ((bundle * Tile.FullWidth) + one.Index, Leaf.Parse(one.Item));
+
+    /// <summary>Returns leaves with their bodies.</summary>
+    public async Task<IEnumerable<LedgerEntry>> AddBodiesAsync(IReadOnlyList<(long Index, Leaf Leaf)> leaves, CancellationToken cancel)
     {
-        var leaves = from one in (await tree.ReadBundleAsync(bundle, cancel)).Index()
-                     where kinds.Any(kind => Leaf.IsOf(one.Item, kind))
-                     select (Index: (bundle * Tile.FullWidth) + one.Index, Leaf: Leaf.Parse(one.Item));
-        return await AddBodiesAsync([.. leaves.Where(one => one.Index >= first && filter(one.Leaf))], cancel);
+        var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
+        return leaves.Select(one => new LedgerEntry(one.Index, one.Leaf, bodies.TryGetValue(one.Index, out var body) ? body : null));
     }
 
     /// <summary>Returns one leaf.</summary>
@@ -130,12 +134,6 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
 
     private async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(long bundle, long first, Func<Leaf, bool> filter, CancellationToken cancel)
         => await AddBodiesAsync([.. (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf))], cancel);
-
-    private async Task<IEnumerable<LedgerEntry>> AddBodiesAsync(List<(long Index, Leaf Leaf)> leaves, CancellationToken cancel)
-    {
-        var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
-        return leaves.Select(one => new LedgerEntry(one.Index, one.Leaf, bodies.TryGetValue(one.Index, out var body) ? body : null));
-    }
 
     private async Task<IEnumerable<(long Index, Leaf Leaf)>> ParseAsync(long bundle, CancellationToken cancel) =>
         (await tree.ReadBundleAsync(bundle, cancel)).Select((leaf, slot) => ((bundle * Tile.FullWidth) + slot, Leaf.Parse(leaf)));

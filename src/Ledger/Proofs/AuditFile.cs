@@ -10,8 +10,8 @@ namespace Massif.Ledger;
 /// <param name="Signatures">The signature lines.</param>
 public sealed record AuditFile(string Origin, string Page, string Data, IReadOnlyList<NoteSignature> Signatures)
 {
-    /// <summary>The heading of every page.</summary>
-    public const string Heading = "<h1>Audit report";
+    /// <summary>The heading of every page. The title of an incident cannot produce its attribute.</summary>
+    public const string Heading = "<h1 id=\"audit\">Audit report";
 
     private const string Mark = "<!-- massif-audit ";
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -39,6 +40,8 @@ public sealed class AuditScopeTests
             (StorageOf(1, first: 1) with { Time = Now.AddHours(-1) }).Sign(Four, Keys[1]),
             (StorageOf(1, first: 1) with { Tenant = "acme" }).Sign(Four, Keys[1]),
             (StorageOf(1, first: 1) with { Expired = "nonsense" }).Sign(Four, Keys[1]),
+            (StorageOf(1, first: 1) with { Channels = [null!] }).Sign(Four, Keys[1]),
+            (StorageOf(1, first: 1) with { Losses = [null!] }).Sign(Four, Keys[1]),
             real,
         ];
         Assert.All(invalid, other =>
@@ -68,15 +71,43 @@ public sealed class AuditScopeTests
         Assert.True(table.IsCut);
     }
 
-    [Fact]
-    public void A_read_that_several_cores_record_counts_once_and_not_for_a_user_whom_an_operator_names()
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void One_core_cannot_make_the_list_of_gaps_incomplete(int claiming, bool isCut)
     {
-        var tally = new AccessTally(DomainTenant.Default);
-        foreach (var core in new[] { "core/core0", "core/core1", "core/core1" })
-            tally.Add(new(Now, AuditAction.Read) { Claimant = core, Client = "operator/eve", User = "ann" }, Now);
-        tally.Add(new(Now, AuditAction.SignInFailed) { Claimant = "console/web", User = "ann" }, Now);
-        var rows = tally.ToTables().People.Rows.Select(row => $"{row["who"]} {row["reads"]} {row["failed_sign_ins"]}");
-        Assert.Equal(["ann 0 1", "eve 2 0"], rows);
+        var storage = Enumerable.Range(0, 4).Select(core => StorageOf(core, 1) with { HasMoreLosses = core < claiming });
+        var scope = new ReportScope(Four, DomainTenant.Default, Now, Now, [.. storage]);
+        Assert.Equal(isCut, new StorageFigures(scope, new([], new Dictionary<string, string>(), [], []), Now).ListLosses().IsCut);
+        Assert.Equal(isCut ? 0 : 1, scope.Notes.Count);
+    }
+
+    [Fact]
+    public void A_statement_that_escaping_makes_too_long_is_left_out()
+    {
+        Assert.NotNull(SignedStorage.Rewrite(Encoding.UTF8.GetBytes(ApiJson.Write(StorageOf(0, 1).Sign(Four, Keys[0])))));
+        var growing = new string('\u007f', AuditReportApi.MaxStatementLength / 2);
+        var response = $$"""{"core":"core0","statement":"{{growing}}","signature":""}""";
+        Assert.Null(SignedStorage.Rewrite(Encoding.UTF8.GetBytes(response)));
+    }
+
+    [Theory]
+    [InlineData(0, 5, false)]
+    [InlineData(0, 60, true)]
+    [InlineData(3_600, 60, false)]
+    [InlineData(3_600, 600, true)]
+    [InlineData(-200, 5, false)] // The requester's clock is ahead.
+    public void A_checkpoint_must_be_recent_and_cover_the_period(int secondsSinceEnd, int secondsLeftOut, bool isTooOld)
+    {
+        var scope = new ReportScope(Four, DomainTenant.Default, Now.AddDays(-1), Now.AddSeconds(-secondsSinceEnd), []);
+        Assert.Equal(isTooOld, scope.IsTooOld(Now.AddSeconds(-secondsLeftOut), Now));
+    }
+
+    [Fact]
+    public void The_title_of_an_incident_does_not_make_its_report_an_audit_report()
+    {
+        Assert.False(AuditFile.Resembles("<h1>Audit report was deleted</h1>"));
+        Assert.True(AuditFile.Resembles($"{AuditFile.Heading}</h1>"));
     }
 
     private static DomainNode CoreOf(Key key, int index) =>

@@ -1,23 +1,25 @@
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Mis.Core.Audit.Reports;
 
 /// <summary>Counts the audit records and decisions of one tenant by person.</summary>
-/// <remarks>Every core that gets a request records it, so a request counts as often as the core with the most records says.</remarks>
-internal sealed class AccessTally(DomainTenant tenant)
+/// <remarks>
+/// Every core that gets a request records it, so a request counts as often as f + 1 cores say. What a core has beyond that is listed
+/// under its name, because it may have invented it.
+/// </remarks>
+internal sealed class AccessTally(DomainTenant tenant, Votes votes)
 {
-    private const string Denied = "denied", Decided = "decided", Others = "(others)", Provider = "(the provider, or a removed key)";
-
-    // Of each claimant, so that a faulty one displaces nothing of another. Beyond the first bound, only the person and action remain.
-    private const int MaxDetailed = 3_000, MaxPlain = 5_000;
-    private const int MaxKeys = 100_000; // Of all claimants together, which bounds the memory.
+    private const string Denied = "denied", Decided = "decided", Provider = "(the provider, or a removed key)";
+    private const string Ledger = ""; // The claimant of decisions.
+    private const int MaxConsoleEntries = 100_000; // Of all consoles together, which bounds the memory however many there are.
+    private const int MaxUnconfirmedRows = 100; // Of each core.
 
     private static readonly string[] Described = ["route", "dashboard", "where", "stages", "sql", "id", "alarm", "address", "reason"];
 
-    private readonly Dictionary<string, Dictionary<Key, Tally>> _byClaimant = new(StringComparer.Ordinal);
-    private int _keys;
-    private bool _isCondensed;
+    private readonly SortedDictionary<string, ClaimedActions> _byClaimant = new(StringComparer.Ordinal);
+    private int _consoleEntries;
 
     public void Add(AuditRecord record, DateTimeOffset time)
     {
@@ -35,54 +37,89 @@ internal sealed class AccessTally(DomainTenant tenant)
         if (!isOwn) (who, what) = (Provider, "");
         if (record.Action != AuditAction.Omitted) Add(claimant, new(who, isDenied ? Denied : record.Action, what), time, 1);
         foreach (var (action, count) in record.Counts ?? new Dictionary<string, long>())
-            Add(claimant, new(who, action == AuditAction.SignInFailed ? action : AuditAction.Omitted, ""), time, count);
+            Add(claimant, new(who, action == AuditAction.SignInFailed ? action : AuditAction.Omitted), time, count);
     }
 
-    public void AddDecision(string who, string kind, DateTimeOffset time) => Add("", new(who, Decided, kind), time, 1);
+    public void AddDecision(string who, DateTimeOffset time) => Add(Ledger, new(who, Decided), time, 1);
 
-    /// <summary>Returns the totals of each person, and the list of what they did.</summary>
-    public (AuditTable People, AuditTable Actions) ToTables()
+    /// <summary>Lists the totals of each person.</summary>
+    public AuditTable ListPeople()
     {
-        var people = new AuditTable(
+        var table = new AuditTable(
             "people", "People and keys", "who sign_ins failed_sign_ins searches exports reads denied unrecorded decisions first last");
-        var actions = new AuditTable("actions", "What each did", "who action what count first last recorded_by", maxBytes: 600_000);
-        var merged = _byClaimant.SelectMany(own => own.Value, (own, one) => (Claimant: own.Key, one.Key, Tally: one.Value))
-            .GroupBy(one => one.Key, (key, alike) => (Key: key, Claimants: alike.Count(), Tally: Merge(alike.Select(
-                one => (Claim.IsCore(one.Claimant), one.Tally)).ToList())))
-            .OrderBy(one => one.Key.Who, StringComparer.Ordinal).ThenBy(one => one.Tally.First).ToList();
-        foreach (var own in merged.GroupBy(one => one.Key.Who))
+        foreach (var own in Confirm(claimed => claimed.Totals).GroupBy(one => one.Key.Who))
         {
-            people.Add(
+            table.IsCut |= own.Key == ClaimedActions.Others;
+            table.Add(
                 own.Key, Sum(AuditAction.SignIn), Sum(AuditAction.SignInFailed), Sum(AuditAction.Search),
                 Sum(AuditAction.Export) + Sum(AuditAction.Proof), Sum(AuditAction.Read), Sum(Denied), Sum(AuditAction.Omitted),
-                Sum(Decided), own.Min(one => one.Tally.First), own.Max(one => one.Tally.Last));
+                Sum(Decided), own.Min(one => one.Value.First), own.Max(one => one.Value.Last));
 
-            long Sum(string action) => own.Where(one => one.Key.Action == action).Sum(one => one.Tally.Count);
+            long Sum(string action) => own.Where(one => one.Key.Action == action).Sum(one => one.Value.Count);
         }
 
-        foreach (var (key, claimants, tally) in merged.Where(one => one.Key.Action != Decided))
-            actions.Add(key.Who, key.Action, key.What, tally.Count, tally.First, tally.Last, claimants);
-        actions.IsCut |= _isCondensed;
-        people.IsCut |= merged.Exists(one => one.Key.Who == Others);
-        return (people, actions);
+        return table;
     }
 
-    private static Tally Merge(List<(bool IsOfCore, Tally Tally)> all) => new(
-        all.Max(one => one.IsOfCore ? one.Tally.Count : 0) + all.Sum(one => one.IsOfCore ? 0 : one.Tally.Count),
-        all.Min(one => one.Tally.First),
-        all.Max(one => one.Tally.Last));
-
-    private void Add(string claimant, Key key, DateTimeOffset time, long count)
+    /// <summary>Lists the texts of the actions. If they do not fit, each person and action gets an equal share of the rows.</summary>
+    public AuditTable ListActions()
     {
-        if (!_byClaimant.TryGetValue(claimant, out var own)) _byClaimant[claimant] = own = [];
-        key = key with { Who = AuditTable.Shorten(key.Who), What = AuditTable.Shorten(key.What) };
-        if (!own.ContainsKey(key) && (own.Count >= MaxDetailed || _keys >= MaxKeys)) (key, _isCondensed) = (key with { What = "" }, true);
-        if (!own.ContainsKey(key) && (own.Count >= MaxPlain || _keys >= MaxKeys)) key = key with { Who = Others };
-        if (own.TryAdd(key, new(0, time, time))) _keys++;
-        own[key] = own[key] with { Count = own[key].Count + Math.Clamp(count, 0, int.MaxValue), Last = time }; // A claimant can lie.
+        var table = new AuditTable("actions", "What each did", "who action what count first last", maxBytes: 600_000) { IsExcerpt = true };
+        var inTurns = Confirm(claimed => claimed.Details).Where(one => one.Key.Action != Decided)
+            .GroupBy(one => (one.Key.Who, one.Key.Action)).SelectMany(alike => alike.Index()).OrderBy(one => one.Index);
+        foreach (var (_, (key, counted)) in inTurns) table.Add(key.Who, key.Action, key.What, counted.Count, counted.First, counted.Last);
+        table.SortBy("who", "first");
+        table.IsCut |= _byClaimant.Values.Any(claimed => claimed.LacksDetails);
+        return table;
     }
 
-    private readonly record struct Key(string Who, string Action, string What);
+    /// <summary>Lists what a core has recorded more often than f + 1 cores have, the largest differences first.</summary>
+    public AuditTable ListUnconfirmed()
+    {
+        var table = new AuditTable("unconfirmed", "Requests that fewer than f + 1 cores recorded", "claimed_by who action count")
+        {
+            IsExcerpt = true,
+        };
+        var cores = _byClaimant.Where(one => Claim.IsCore(one.Key)).ToList();
+        var inTurns = cores.SelectMany(core => ListSurplus(core.Value).Index(), (core, row) => (Core: core.Key, row.Index, row.Item));
+        foreach (var (core, rank, (key, count)) in inTurns.OrderBy(one => one.Index))
+        {
+            if (rank < MaxUnconfirmedRows) table.Add(core, key.Who, key.Action, count);
+            else table.IsCut = true;
+        }
 
-    private readonly record struct Tally(long Count, DateTimeOffset First, DateTimeOffset Last);
+        table.SortBy("claimed_by", "who");
+        return table;
+
+        IEnumerable<(ActionKey Key, long Count)> ListSurplus(ClaimedActions claimed) =>
+            from total in claimed.Totals
+            let surplus = total.Value.Count - votes.Highest(cores.Select(core => core.Value.Totals.GetValueOrDefault(total.Key).Count))
+            where surplus > 0
+            orderby surplus descending
+            select (total.Key, surplus);
+    }
+
+    /// <summary>Returns the counts of the consoles plus those that f + 1 cores reach, by person and time.</summary>
+    private IEnumerable<KeyValuePair<ActionKey, ActionCount>> Confirm(Func<ClaimedActions, Dictionary<ActionKey, ActionCount>> countsOf)
+    {
+        var ofCores = _byClaimant.Where(one => Claim.IsCore(one.Key)).Select(one => countsOf(one.Value));
+        var voted = votes.GroupItems(ofCores, one => one.Key).Select(alike => KeyValuePair.Create(alike.Key, new ActionCount(
+            votes.Highest(alike.Select(one => one.Value.Count)),
+            votes.Lowest(alike.Select(one => one.Value.First)),
+            votes.Highest(alike.Select(one => one.Value.Last)))));
+        var ofOthers = _byClaimant.Where(one => !Claim.IsCore(one.Key)).SelectMany(one => countsOf(one.Value));
+        return voted.Concat(ofOthers)
+            .GroupBy(one => one.Key, one => one.Value, (key, alike) => KeyValuePair.Create(key, alike.Aggregate(Sum)))
+            .OrderBy(one => one.Key.Who, StringComparer.Ordinal).ThenBy(one => one.Value.First);
+
+        static ActionCount Sum(ActionCount one, ActionCount other) =>
+            new(one.Count + other.Count, new[] { one.First, other.First }.Min(), new[] { one.Last, other.Last }.Max());
+    }
+
+    private void Add(string claimant, ActionKey key, DateTimeOffset time, long count)
+    {
+        if (!_byClaimant.TryGetValue(claimant, out var own)) _byClaimant[claimant] = own = new();
+        if (claimant == Ledger || Claim.IsCore(claimant)) own.Add(key, time, count, hasRoom: true);
+        else _consoleEntries += own.Add(key, time, count, hasRoom: _consoleEntries < MaxConsoleEntries);
+    }
 }

@@ -32,6 +32,7 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
             if (_isCut) return;
             var severity = Enum.Parse<AlarmSeverity>(TextOf("severity"), ignoreCase: true);
             _alarms[id] = known = new(id, AuditTable.Shorten($"{TextOf("title")}: {about}"), severity, time);
+            known.IsAboutWrongTime = TextOf("rule") == BuiltInRule.WrongTime.Id;
         }
 
         if (alarm.TryGetProperty("incident", out var incident)) known.Incident = incident.ToString();
@@ -39,6 +40,13 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
         if (alarm.GetProperty("last").GetDateTimeOffset() > (known.StaysClosedUntil ?? known.Closed?.Time)) known.Reopen(AlarmState.Open);
 
         string TextOf(string name) => alarm.GetProperty(name).ToString();
+    }
+
+    /// <summary>Takes a reset of agreed time, which closes the alarms that only asked for it, as <c>FutureAlarms</c> does.</summary>
+    public void AddTimeReset(DateTimeOffset time)
+    {
+        foreach (var alarm in _alarms.Values.Where(one => one is { IsAboutWrongTime: true, State: AlarmState.Open, IsAssigned: false }))
+            (alarm.State, alarm.Closed) = (AlarmState.Closed, new(time, "(reset of the time)"));
     }
 
     /// <summary>Takes a decision, as <c>AlarmTriage</c> does.</summary>
@@ -51,6 +59,10 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
                 case AlarmVerb.Acknowledge:
                     alarm.Reopen(AlarmState.Acknowledged);
                     alarm.Acknowledged ??= new(time, who);
+                    alarm.IsAssigned = true;
+                    break;
+                case AlarmVerb.Assign:
+                    alarm.IsAssigned = action.To is not null;
                     break;
                 case AlarmVerb.Close or AlarmVerb.Except:
                     alarm.Closed ??= new(time, who);
@@ -120,6 +132,10 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
         public string Incident { get; set; } = id;
 
         public bool IsWithdrawn { get; set; }
+
+        public bool IsAboutWrongTime { get; set; }
+
+        public bool IsAssigned { get; set; }
 
         public AlarmState State { get; set; }
 

@@ -15,7 +15,7 @@ internal sealed record AuditPart(
 internal sealed record AuditDocument(AuditSummary Summary, IReadOnlyList<AuditPart> Parts)
 {
     private const string Disclaimer = "This report claims no compliance. It names the controls for which its figures can be evidence; "
-        + "only an assessor can judge whether a control is met.";
+        + "only an assessor can judge whether a control is met. Regulation 2024/2690 binds only the digital providers that it names.";
 
     private const string Signature = "Each signing core computed this page from its own ledger and archive; the requester chose only the "
         + "period. The signatures establish that enough cores recorded these figures, not that senders told the truth. Check the file "
@@ -70,7 +70,8 @@ internal sealed record AuditDocument(AuditSummary Summary, IReadOnlyList<AuditPa
         void AddTable(AuditTable table)
         {
             Add("h3", table.Title);
-            if (table.IsCut) Add("p", "This list is incomplete.", " class=\"missing\"");
+            if (table is { IsCut: true, IsExcerpt: true }) Add("p", "This list is an excerpt.");
+            else if (table.IsCut) Add("p", "This list is incomplete.", " class=\"missing\"");
             else if (table.Rows.Count == 0) Add("p", "None recorded.");
             if (table.Rows.Count == 0) return;
             html.Append("<table><thead><tr>");

@@ -5,7 +5,6 @@ internal static class AuditParts
 {
     public static IReadOnlyList<AuditPart> Of(EventFigures events, LedgerFigures ledger, StorageFigures storage)
     {
-        var (people, actions) = ledger.Access.ToTables();
         return
         [
             new(
@@ -16,14 +15,14 @@ internal static class AuditParts
                 [events.Totals, events.Sources]),
             new(
                 "gaps", "2. Gaps",
-                "An edge reports a silence once it has learned the rhythm of a source, so also check each last event in part 1. The "
-                + "alarm for a node marks when its outage began; the end is recorded only for an edge, as its next start. Events that a "
-                + "pipeline drops on purpose are not listed, and neither are those that never reached an edge or agent.",
+                "An edge reports a silence once it has learned the rhythm of a source, so also check each last event in part 1. An "
+                + "outage is recorded after a minute. Gaps that began more than 30 days before the period appear only if they have "
+                + "ended. Events that a pipeline drops on purpose are not listed, nor are those that never reached an edge or agent.",
                 "8.15 (protecting logs), 8.16 (monitoring) and 8.17 (clocks)",
                 "10.2.1.6 (logging starts and stops), 10.7.2 and 10.7.3 (failures of logging)", "3.2.6 (availability of logging)",
                 [
-                    events.QuietHours, ledger.Alarms.Outages, events.Reports, events.Silences, events.Losses, events.Restarts,
-                    storage.ListLosses(), storage.ListWriteOffs(), ledger.Erasures, ledger.Recoveries,
+                    events.QuietHours, ledger.Outages, ledger.Alarms.Outages, events.EarlierSilences, events.Reports, events.Silences,
+                    events.Losses, events.Restarts, storage.ListLosses(), storage.ListWriteOffs(), ledger.Erasures, ledger.Recoveries,
                 ]),
             new(
                 "retention", "3. Retention that was really kept",
@@ -34,12 +33,17 @@ internal static class AuditParts
                 "3.2.5 (keeping logs for a set period)", [storage.ListRetention(), storage.ListCopies(), storage.ListHolds()]),
             new(
                 "access", "4. Who read and changed what",
-                "Changes are signed decisions. Sign-ins and reads in Massif are claims of the consoles and cores that served them; "
-                + "\"recorded by\" counts those. Reads are requests to the cores, and one search can make several. Unrecorded actions "
-                + "were only counted, during a flood. Lists and status queries are left out. Times are those of ordering.",
+                "Changes are signed decisions. Sign-ins and reads in Massif are claims of the consoles and cores that served them. "
+                + "Reads are requests that f + 1 cores recorded, and one search can make several. What fewer cores recorded may be "
+                + "invented. Unrecorded actions were only counted, during a flood. Lists and status queries are left out. Times are "
+                + "those of ordering.",
                 "8.15 (logging the use of logs) and 8.32 (changes)",
                 "10.2.1.2 (administrators' actions), 10.2.1.3 (access to logs), 10.2.1.4 (failed access) and 10.2.1.5 (accounts)",
-                "3.2.3 (privileged access) and 3.2.5 (protecting logs)", [people, ledger.Changes, ledger.RoutineChanges, actions]),
+                "3.2.3 (privileged access) and 3.2.5 (protecting logs)",
+                [
+                    ledger.Access.ListPeople(), ledger.Changes, ledger.RoutineChanges, ledger.Access.ListActions(),
+                    ledger.Access.ListUnconfirmed(),
+                ]),
             new(
                 "alarms", "5. How alarms were handled",
                 "These are the alarms raised in the period, grouped into incidents, with their handling until the report was made. "

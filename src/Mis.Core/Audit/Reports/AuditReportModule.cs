@@ -32,6 +32,7 @@ internal sealed class AuditReportModule(LedgerModule ledger, SearchModule search
         Math.Abs(request.Now - TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()) > CoreStorage.MaxAge.TotalMilliseconds
             ? "the client's clock differs from this core's by more than five minutes"
             : request.Since >= request.Until || request.Until > request.Now ? "the period must end after its start, and not in the future"
+            : request.Since < 0 ? "the period must not begin before 1970"
             : request.Size == 0 ? "size must be that of a checkpoint"
             : null;
 
@@ -92,7 +93,9 @@ internal sealed class AuditReportModule(LedgerModule ledger, SearchModule search
             var body = RequestBody.TryReadAsync(context, maxBytes, cancel).GetAwaiter().GetResult() ?? default;
             var now = DateTimeOffset.FromUnixTimeMilliseconds(request.Now);
             var storage = CoreStorage.Verify(ApiJson.TryRead<List<SignedStorage?>>(body.Span) ?? [], domain, tenant.Name, now);
-            if (storage.Count < domain.Quorums.OneCorrect) throw new SearchException("the request lacks recent statements of f + 1 cores");
+            // With fewer, a requester and one faulty core could choose the figures.
+            if (storage.Count <= 2 * domain.Quorums.Faults)
+                throw new SearchException("the request lacks recent statements of 2f + 1 cores");
             var state = AgreedFacts.ReadAsync(api.Model, tenant, cancel).GetAwaiter().GetResult();
             var (since, until) =
                 (DateTimeOffset.FromUnixTimeMilliseconds(request.Since), DateTimeOffset.FromUnixTimeMilliseconds(request.Until));

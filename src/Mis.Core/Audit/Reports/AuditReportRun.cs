@@ -24,9 +24,10 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
         WaitFor("ledger", () => ledger.Report(0).Size >= size && !ledger.Scrubber.MayKeepErased);
         var reader = ledger.Current.Reader;
         var seal = LeafAt(reader, size - 1);
-        // Otherwise a requester could leave out the end of the period.
-        if (size < reader.Tree.Head.Size && LeafAt(reader, size).When < now - CoreStorage.MaxAge)
-            throw new SearchException("the checkpoint is more than five minutes old; check the agreed time with: massif status");
+        if (size < reader.Tree.Head.Size && scope.IsTooOld(LeafAt(reader, size).When, TimeProvider.System.GetUtcNow()))
+            throw new SearchException("the checkpoint is too old; check the agreed time with: massif status");
+        if (seal.When > now + CoreStorage.MaxAge)
+            scope.Missing.Add("Agreed time is ahead, so the newest entries have wrong dates and are not counted. Run massif check.");
         var began = DescribeScope(LeafAt(reader, 0));
 
         turn.ReserveMemory();
@@ -40,6 +41,7 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
             WaitFor("archive", () => archive.Range.Last >= seal.Position && ledger.Redactions.AreHiddenIn(scope.Tenant.Number));
             var since = DescribeAbsent(positions, reader, size).Append(scope.Since).Append(began).Max();
             events.Read(archive, positions with { Turn = turn }, (since, new[] { scope.Until, seal.When }.Min()), cancel);
+            events.FindMisdated(archive, positions with { Turn = turn }, entries.Positions, cancel);
         }
         else
         {
@@ -48,7 +50,11 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
 
         var parts = AuditParts.Of(events, entries, new(scope, state, now));
         foreach (var table in parts.SelectMany(part => part.Tables).Where(table => table.IsCut))
-            scope.Missing.Add($"\"{table.Title}\" was cut at a limit. A shorter period may fit.");
+        {
+            if (table.IsExcerpt) scope.Notes.Add($"\"{table.Title}\" is an excerpt. For all records, run massif ledger ls --kind audit.");
+            else scope.Missing.Add($"\"{table.Title}\" was cut at a limit. A shorter period may fit.");
+        }
+
         var summary =
             new AuditSummary(scope.Domain.Name, scope.Tenant.Name, scope.Since, scope.Until, seal.When, scope.Missing, scope.Notes);
         var document = new AuditDocument(summary, parts);

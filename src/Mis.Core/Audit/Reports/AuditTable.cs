@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Massif.Events;
 
 namespace Massif.Mis.Core.Audit.Reports;
@@ -25,6 +26,10 @@ internal sealed class AuditTable(string id, string title, string columns, int ma
     /// <summary>Gets or sets whether rows are left out.</summary>
     public bool IsCut { get; set; }
 
+    /// <summary>Gets whether it only adds details, so that the report is complete even if it is cut.</summary>
+    [JsonIgnore]
+    public bool IsExcerpt { get; init; }
+
     public static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
 
     public static string TextOf(DateTimeOffset time) => FormattableString.Invariant($"{time.UtcDateTime:s}Z");
@@ -46,5 +51,14 @@ internal sealed class AuditTable(string id, string title, string columns, int ma
         _bytes += JsonSerializer.SerializeToUtf8Bytes(row).Length;
         if (_bytes > maxBytes) IsCut = true;
         else Rows.Add(row);
+    }
+
+    /// <summary>Sorts the rows by two columns of texts or times.</summary>
+    public void SortBy(string column, string next)
+    {
+        var sorted = Rows.OrderBy(row => $"{row[column]}", StringComparer.Ordinal).ThenBy(row => $"{row[next]}", StringComparer.Ordinal)
+            .ToList();
+        Rows.Clear();
+        Rows.AddRange(sorted);
     }
 }

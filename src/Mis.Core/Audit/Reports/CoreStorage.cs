@@ -71,6 +71,13 @@ internal sealed record CoreStorage(string Core, string Tenant, DateTimeOffset Ti
         var key = DomainPolicy.CosignerKey(domain, core.Id, core.EndToEndKeys.Signature);
         if (NoteSignature.Parse(signed.Signature) is not { } line || !key.Verifies(line, NoteOf(domain, signed.Statement))) return null;
         var read = ApiJson.TryRead<CoreStorage>(Base64Text.ToBytes(signed.Statement));
-        return read?.Core == core.Id && read.Channels.Count <= MaxChannels && ExpiredRanges.Parse(read.Expired) is not null ? read : null;
+        return read?.Core == core.Id && read.IsWellFormed() ? read : null;
     }
+
+    // A faulty core can sign anything, and all cores would fail on it.
+    private bool IsWellFormed() =>
+        Channels.Count <= MaxChannels
+        && Channels.All(channel => channel is not null)
+        && Losses.All(loss => loss is not null && loss.FindError() is null)
+        && ExpiredRanges.Parse(Expired) is not null;
 }

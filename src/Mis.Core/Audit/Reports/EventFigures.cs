@@ -6,6 +6,7 @@ using Massif.Cep;
 using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Events;
+using static System.FormattableString;
 using static Massif.Events.EventActions;
 
 namespace Massif.Mis.Core.Audit.Reports;
@@ -17,6 +18,9 @@ internal sealed class EventFigures(ReportScope scope)
     private const int MaxSources = 20_000, MaxReports = 3_000; // A few more than fit into their tables.
     private const int MaxHours = 5 * 366 * 24;
 
+    private static readonly EventWord[] SilenceStarts = [SourceSilent, AgentDown, CollectorFailed, CollectorBehind];
+    private static readonly EventWord[] SilenceEnds = [SourceBack, AgentBack, CollectorRecovered];
+
     public AuditTable Totals { get; } = new("totals", "Events from all sources", "events hours_with_events");
 
     public AuditTable Sources { get; } =
@@ -27,6 +31,9 @@ internal sealed class EventFigures(ReportScope scope)
     public AuditTable Reports { get; } = new("reports", "Totals of the following reports", "action reports events_lost");
 
     public AuditTable Silences { get; } = ListOf("silences", "Sources, agents and collectors that fell silent or resumed");
+
+    public AuditTable EarlierSilences { get; } =
+        new("earlier_silences", "Reported silent before the period, and not back by its start", "time action input host application");
 
     public AuditTable Losses { get; } = ListOf("losses", "Events that were lost, dropped or refused");
 
@@ -56,7 +63,7 @@ internal sealed class EventFigures(ReportScope scope)
 
         (AuditTable Table, EventWord[] Actions)[] lists =
         [
-            (Silences, [SourceSilent, SourceBack, AgentDown, CollectorFailed, CollectorBehind, CollectorRecovered]),
+            (Silences, [.. SilenceStarts, .. SilenceEnds]),
             (Losses, [Loss, Refused]),
             (Restarts, [Started, Stopped, ClockStepped, ClockSkewed, ClockRecovered]),
         ];
@@ -70,32 +77,36 @@ internal sealed class EventFigures(ReportScope scope)
                 table.Add(TimeOf(row, "event.created"), TextOf(row, "event.action"), TextOf(row, "text"), TextOf(row, "event.id"));
         }
 
-        List<JsonElement> Search(AuditTable table, string where, string stages, int limit)
-        {
-            if (!EventFilter.TryParseSearch(where, out var filter, out var error)) throw new ArgumentException(error, nameof(where));
-            var question = positions with
-            {
-                Result = SearchResult.Table,
-                Where = filter,
-                Stages = StagePlan.Parse(stages, new()),
-                Since = NanosecondsOf(scope.Since),
-                Until = NanosecondsOf(scope.Until),
-                Limit = limit,
-            };
-            try
-            {
-                var result = Run(archive, question, cancel);
-                table.IsCut |= result.GetProperty("more").GetBoolean();
-                return [.. result.GetProperty("rows").EnumerateArray()];
-            }
-            catch (Exception tooLarge) when (tooLarge is StageException or SearchException)
-            {
-                table.IsCut = true;
-                scope.Missing.Add($"\"{table.Title}\" could not be computed: {tooLarge.Message}.");
-                return [];
-            }
-        }
+        AddEarlierSilences(archive, Between(positions, scope.Since - ReportScope.Lookback, scope.Since), cancel);
+
+        List<JsonElement> Search(AuditTable table, string where, string stages, int limit) =>
+            SearchFor(table, archive, Asking(Between(positions, scope.Since, scope.Until), where, stages, limit), cancel);
     }
+
+    /// <summary>Notes the events that were ordered in the period, but that a wrong clock has dated after it.</summary>
+    public void FindMisdated(EventArchive archive, SearchQuestion positions, (ulong First, ulong Last) ordered, CancellationToken cancel)
+    {
+        var later = positions with
+        {
+            First = Math.Max(positions.First, ordered.First),
+            Channels = positions.Channels.ToDictionary(one => one.Key, one => Math.Max(one.Value, ordered.First)),
+            Last = ordered.Last,
+            Since = NanosecondsOf(scope.Until + CoreStorage.MaxAge),
+        };
+        if (later.Channels.Values.Append(later.First).Min() > later.Last) return;
+        var rows = SearchFor(Totals, archive, Asking(later, OfSources, "stats count() as events", 1), cancel);
+        var count = rows.Sum(row => NumberOf(row, "events"));
+        if (count == 0) return;
+        scope.Missing.Add(Invariant($"A wrong clock has dated {count} of this period's events after its end. Parts 1 and 2 lack them."));
+    }
+
+    private static SearchQuestion Between(SearchQuestion positions, DateTimeOffset since, DateTimeOffset until) =>
+        positions with { Since = NanosecondsOf(since), Until = NanosecondsOf(until) };
+
+    private static SearchQuestion Asking(SearchQuestion range, string where, string stages, int limit) =>
+        EventFilter.TryParseSearch(where, out var filter, out var error)
+            ? range with { Result = SearchResult.Table, Where = filter, Stages = StagePlan.Parse(stages, new()), Limit = limit }
+            : throw new ArgumentException(error, nameof(where));
 
     private static AuditTable ListOf(string id, string title) => new(id, $"{title}, newest first", "time action message event");
 
@@ -120,6 +131,39 @@ internal sealed class EventFigures(ReportScope scope)
     private static DateTimeOffset TimeOf(JsonElement row, string column) => row.GetProperty(column).GetDateTimeOffset();
 
     private static DateTimeOffset HourOf(DateTimeOffset time) => time.AddTicks(-(time.UtcTicks % TimeSpan.TicksPerHour));
+
+    private List<JsonElement> SearchFor(AuditTable table, EventArchive archive, SearchQuestion question, CancellationToken cancel)
+    {
+        try
+        {
+            var result = Run(archive, question, cancel);
+            table.IsCut |= result.GetProperty("more").GetBoolean();
+            return [.. result.GetProperty("rows").EnumerateArray()];
+        }
+        catch (Exception tooLarge) when (tooLarge is StageException or SearchException)
+        {
+            table.IsCut = true;
+            scope.Missing.Add($"\"{table.Title}\" could not be computed: {tooLarge.Message}.");
+            return [];
+        }
+    }
+
+    private void AddEarlierSilences(EventArchive archive, SearchQuestion earlier, CancellationToken cancel)
+    {
+        string[] subject = ["labels.listener", "labels.collector", "host.name", "labels.application"];
+        var stages = $"stats max(event.created) as newest by event.action, {string.Join(", ", subject)}";
+        var question = Asking(earlier, Matching([.. SilenceStarts, .. SilenceEnds]), stages, MaxSources);
+        var lastReports = SearchFor(EarlierSilences, archive, question, cancel)
+            .GroupBy(row => string.Join('\n', subject.Select(field => TextOf(row, field))))
+            .Select(reports => reports.MaxBy(row => TimeOf(row, "newest")));
+        foreach (var row in lastReports.OrderBy(row => TimeOf(row, "newest")))
+        {
+            var action = TextOf(row, "event.action");
+            if (!SilenceStarts.Any(start => start.Text == action)) continue;
+            var input = TextOf(row, "labels.listener") ?? TextOf(row, "labels.collector");
+            EarlierSilences.Add(TimeOf(row, "newest"), action, input, TextOf(row, "host.name"), TextOf(row, "labels.application"));
+        }
+    }
 
     private void AddQuietHours(IEnumerable<DateTimeOffset> busy, (DateTimeOffset Since, DateTimeOffset Until) covered)
     {

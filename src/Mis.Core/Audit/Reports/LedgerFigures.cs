@@ -13,9 +13,10 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
 {
     // A busy year has 16 million seals. Channels with "ledger: true" can add far more, which must not occupy the cores for hours.
     private const long MaxLeaves = 100_000_000, MaxBodyBytes = 8L * 1024 * 1024 * 1024;
+    private const long MaxBytesOfCore = 2L * 1024 * 1024 * 1024; // Its audit records count apart, so that it cannot use up the above.
 
     private static readonly string[] Kinds =
-        [LeafKind.Alarm, LeafKind.Audit, LeafKind.Decision, LeafKind.Change, LeafKind.Restart, LeafKind.Summary];
+        [LeafKind.Alarm, LeafKind.Audit, LeafKind.Decision, LeafKind.Change, LeafKind.Restart, LeafKind.Epoch, LeafKind.Summary];
 
     // Their texts describe themselves. Those of most others replace a whole file.
     private static readonly string[] Worded =
@@ -27,10 +28,13 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
     private readonly Dictionary<string, PastDecision> _history = state.History.Where(one => one.Proof is not null)
         .DistinctBy(one => one.Proof!.Digest).ToDictionary(one => one.Proof!.Digest);
 
+    private readonly SortedDictionary<string, long> _bytesOfCores = new(StringComparer.Ordinal);
+    private readonly NodeOutages _outages = new(scope);
+    private LedgerOutline? _outline;
     private long _bodyBytes;
     private bool _hasErased, _hasOmitted;
 
-    public AccessTally Access { get; } = new(scope.Tenant);
+    public AccessTally Access { get; } = new(scope.Tenant, scope.Votes);
 
     public AlarmHandling Alarms { get; } = new(scope, state.Incidents);
 
@@ -42,63 +46,100 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
 
     public AuditTable Recoveries { get; } = new("recoveries", "Disaster recoveries, which can lose the newest records", "time entry");
 
+    public AuditTable Outages => _outages.ToTable(_outline!);
+
+    /// <summary>Gets the positions of the feed that were ordered in the period.</summary>
+    public (ulong First, ulong Last) Positions { get; private set; }
+
     /// <summary>
     /// Reads from the start of the period to a checkpoint, because later decisions close its alarms and erase its events.
     /// </summary>
     public async Task ReadAsync(LedgerReader reader, long size, Action pace, CancellationToken cancel)
     {
-        var first = Math.Min(size, await reader.FindSinceAsync(scope.Since, cancel));
-        for (var index = first; index < size; index += Tile.FullWidth - (index % Tile.FullWidth))
+        var earliest = Math.Min(size, await reader.FindSinceAsync(scope.Since - ReportScope.Lookback, cancel));
+        var end = Math.Min(size, earliest + MaxLeaves);
+        _outline = await LedgerOutline.ReadAsync(reader, (earliest, end), _outages.Add, pace, cancel);
+        var (first, after) = (await _outline.FindAsync(scope.Since), await _outline.FindAsync(scope.Until));
+        Positions = (await _outline.PositionBeforeAsync(first) + 1, await _outline.PositionBeforeAsync(after));
+        foreach (var reset in _outline.Resets) Describe(reset);
+
+        var index = first;
+        for (; index < end && _bodyBytes <= MaxBodyBytes; index += Tile.FullWidth - (index % Tile.FullWidth))
         {
             pace();
-            if (index - first > MaxLeaves || _bodyBytes > MaxBodyBytes)
-            {
-                var time = AuditTable.TextOf((await reader.ReadLeafAsync(index, cancel)).When);
-                scope.Missing.Add($"The ledger was read only up to {time}, which is the limit of one report. Choose shorter periods.");
-                break;
-            }
-
-            foreach (var entry in await reader.ReadBundleAsync(index / Tile.FullWidth, index, Kinds, IsRelevant, cancel))
-                if (entry.Index < size) Add(entry);
+            var leaves = (await reader.ReadLeavesAsync(index / Tile.FullWidth, Kinds, cancel))
+                .Where(one => one.Index >= first && one.Index < end && IsRelevant(one.Leaf, isInPeriod: one.Index < after));
+            foreach (var entry in await reader.AddBodiesAsync([.. leaves], cancel)) Add(entry, _outline.TimeOf(entry.Index, entry.Leaf));
         }
 
-        if (_hasErased) scope.Missing.Add("Some alarms, decisions or audit records have been erased from the ledger, and are not counted.");
-        if (_hasOmitted) scope.Missing.Add("Some alarms or automatic changes exceeded a quota of the ledger, and are not counted.");
+        if (Math.Min(index, end) is var unread && unread < size)
+        {
+            var time = AuditTable.TextOf((await reader.ReadLeafAsync(unread, cancel)).When);
+            scope.Missing.Add($"The ledger was read only up to {time}, which is the limit of one report. Choose shorter periods.");
+        }
+
+        DescribeUncounted();
     }
 
     private static AuditTable ListOf(string id, string title) => new(id, title, "time who kind change entry");
 
-    // Audit records, recoveries and summaries have no tenant in their leaf.
-    private bool IsRelevant(Leaf leaf) => leaf.Kind is LeafKind.Alarm or LeafKind.Decision or LeafKind.Change
-        ? leaf.Tenant == scope.Tenant.Name
-        : leaf.Kind == LeafKind.Summary || scope.Contains(leaf.When);
+    private static string? CoreOf(Leaf leaf) =>
+        leaf is { Kind: LeafKind.Audit, Fields: [var claimant, ..] } && Claim.IsCore(claimant) ? claimant : null;
 
-    private void Add(LedgerEntry entry)
+    private void Describe(LedgerTimeReset reset)
+    {
+        if (reset.To < scope.Since) return;
+        var time = AuditTable.TextOf(reset.To);
+        var text = $"Agreed time was ahead, and was reset at {time}. Entries of the ledger with later dates count at that time.";
+        if (reset.To < scope.Until) scope.Notes.Add(text);
+        else if (reset.LastRight < scope.Until) scope.Missing.Add($"{text} Some may belong to this period, so choose one that ends later.");
+    }
+
+    private void DescribeUncounted()
+    {
+        if (_hasErased) scope.Missing.Add("Some alarms, decisions or audit records have been erased from the ledger, and are not counted.");
+        if (_hasOmitted) scope.Missing.Add("Some alarms or automatic changes exceeded a quota of the ledger, and are not counted.");
+        var floods = _bytesOfCores.Where(one => one.Value > MaxBytesOfCore).Select(one => one.Key).ToList();
+        var remarks = floods.Count > scope.Votes.Faults ? scope.Missing : scope.Notes;
+        foreach (var core in floods) remarks.Add($"The audit records of {core} exceed the limit of one report. Only the first count.");
+    }
+
+    // Audit records, recoveries and summaries have no tenant in their leaf.
+    private bool IsRelevant(Leaf leaf, bool isInPeriod) => leaf.Kind switch
+    {
+        LeafKind.Alarm or LeafKind.Decision or LeafKind.Change => leaf.Tenant == scope.Tenant.Name,
+        LeafKind.Summary or LeafKind.Epoch => true,
+        _ => isInPeriod && _bytesOfCores.GetValueOrDefault(CoreOf(leaf) ?? "") <= MaxBytesOfCore,
+    };
+
+    private void Add(LedgerEntry entry, DateTimeOffset time)
     {
         var (index, leaf, body) = entry;
-        if (leaf.Kind == LeafKind.Restart) Recoveries.Add(leaf.When, index);
+        if (_outline!.Resets.Exists(reset => reset.Index == index)) Alarms.AddTimeReset(time);
+        if (leaf.Kind == LeafKind.Restart) Recoveries.Add(time, index);
         if (body?.Data is not { } data)
         {
             _hasErased |= leaf.Commitment is not null;
             return;
         }
 
-        _bodyBytes += data.Length;
+        if (CoreOf(leaf) is { } core) _bytesOfCores[core] = _bytesOfCores.GetValueOrDefault(core) + data.Length;
+        else _bodyBytes += data.Length;
         switch (leaf.Kind)
         {
             case LeafKind.Alarm:
-                Alarms.Add(JsonElement.Parse(data.Span), leaf.When);
+                Alarms.Add(JsonElement.Parse(data.Span), time);
                 break;
             case LeafKind.Audit when AuditRecord.Read(data.Span) is { } record:
-                Access.Add(record, leaf.When);
+                Access.Add(record, time);
                 break;
             case LeafKind.Decision when SignedText.TryParse(data.Span, out var decision):
-                Add(decision, leaf.When, index);
+                Add(decision, time, index);
                 break;
-            case LeafKind.Change when scope.Contains(leaf.When):
+            case LeafKind.Change when scope.Contains(time):
                 var change = PastDecision.FromJson(data.Span);
-                Access.AddDecision(change.Operator, change.Kind, leaf.When);
-                TableOf(change.Kind).Add(leaf.When, change.Operator, change.Kind, string.Join("; ", change.Lines()), index);
+                Access.AddDecision(change.Operator, time);
+                TableOf(change.Kind).Add(time, change.Operator, change.Kind, string.Join("; ", change.Lines()), index);
                 break;
             case LeafKind.Summary:
                 _hasOmitted |= JsonElement.Parse(data.Span).EnumerateArray().Any(IsOwnOmission);
@@ -117,14 +158,15 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         if (kind == DecisionKind.Erasure || (kind == DecisionKind.Ledger && Erasure.Parse(decision.Text, new()) is not null))
             List(Erasures);
         if (!scope.Contains(time)) return;
-        Access.AddDecision(who, kind, time);
+        Access.AddDecision(who, time);
         if (kind != DecisionKind.Alarms) List(TableOf(kind));
 
         void List(AuditTable table) => table.Add(time, string.Join(", ", decision.Signers), kind, Describe(decision, index), index);
     }
 
-    // Frequent kinds have their own table, so that they cannot displace a change of users.
-    private AuditTable TableOf(string kind) => DecisionKinds.Find(kind) is { FrequentRank: > 0 } ? RoutineChanges : Changes;
+    // Frequent kinds have their own table, so that they cannot displace a change of users. A report takes events out of the domain.
+    private AuditTable TableOf(string kind) =>
+        kind != DecisionKind.Reports && DecisionKinds.Find(kind) is { FrequentRank: > 0 } ? RoutineChanges : Changes;
 
     private string Describe(SignedText decision, long index)
     {

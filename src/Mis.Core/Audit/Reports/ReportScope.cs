@@ -15,6 +15,12 @@ namespace Massif.Mis.Core.Audit.Reports;
 internal sealed record ReportScope(
     DomainDescription Domain, DomainTenant Tenant, DateTimeOffset Since, DateTimeOffset Until, IReadOnlyList<CoreStorage> Storage)
 {
+    /// <summary>How far before the period the report looks for gaps that reach into it. All of that time has to be read.</summary>
+    public static readonly TimeSpan Lookback = TimeSpan.FromDays(30);
+
+    // A block stays open for 3 seconds, and then has to be signed.
+    private static readonly TimeSpan CheckpointDelay = TimeSpan.FromSeconds(10);
+
     /// <inheritdoc cref="AuditSummary.Missing"/>
     public List<string> Missing { get; } = [];
 
@@ -39,6 +45,10 @@ internal sealed record ReportScope(
     };
 
     public bool Contains(DateTimeOffset time) => time >= Since && time < Until;
+
+    /// <summary>Returns whether a checkpoint would hide something, given the time of the first leaf that it lacks.</summary>
+    public bool IsTooOld(DateTimeOffset firstLeftOut, DateTimeOffset now) =>
+        firstLeftOut < now - CoreStorage.MaxAge || firstLeftOut < new[] { Until, now }.Min() - CheckpointDelay;
 
     public bool Overlaps(HistoryLoss loss) => loss.Until >= Since && loss.Since < Until;
 

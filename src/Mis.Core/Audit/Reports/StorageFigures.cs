@@ -60,13 +60,18 @@ internal sealed class StorageFigures(ReportScope scope, AgreedFacts state, DateT
     public AuditTable ListLosses()
     {
         var table = new AuditTable("archive_gaps", "Gaps that a core states for its own archive", "core channel since until events");
+        var cut = new List<string>();
         foreach (var core in scope.Storage)
         {
             var losses = core.Losses.Where(scope.Overlaps).ToList();
             foreach (var loss in losses.Take(MaxLossesPerCore))
                 table.Add(core.Core, ReportScope.NameOf(loss.Channel), loss.Since, loss.Until, loss.Events);
-            table.IsCut |= core.HasMoreLosses || losses.Count > MaxLossesPerCore;
+            if (core.HasMoreLosses || losses.Count > MaxLossesPerCore) cut.Add(core.Core);
         }
+
+        // Up to f cores could claim that only to spoil the report, and the others have the history.
+        if (cut.Count >= scope.Votes.OneCorrect) table.IsCut = true;
+        else scope.Notes.AddRange(cut.Select(core => $"{core} states more gaps in its own archive than are listed."));
 
         return table;
     }
