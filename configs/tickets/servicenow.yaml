@@ -23,8 +23,10 @@ requests:
     method: PATCH
     path: api/now/table/{{table}}/{{ticket}}
     body: '{"short_description": "{{title}}", "urgency": "{{urgency}}", "impact": "{{urgency}}"}'
+  # ServiceNow responds with 200 even if the account may not write the field. A journal field is empty without its display value.
   comment:
     unless: {path: "api/now/table/{{table}}/{{ticket}}?sysparm_fields=work_notes&sysparm_display_value=true", contains: "{{reference}}"}
+    confirm: result.work_notes
     method: PATCH
     path: api/now/table/{{table}}/{{ticket}}
     body: '{"work_notes": "{{text}}\n{{reference}}"}'

@@ -27,6 +27,9 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
     /// <summary>Whether the account can see its project. Otherwise searches are empty, and tickets seem not to exist.</summary>
     public bool HasAccess { get; set; } = true;
 
+    /// <summary>ServiceNow's access rules for work notes. It ignores a field that it may not write, and omits an unreadable one.</summary>
+    public (bool CanRead, bool CanWrite) WorkNotes { get; set; } = (true, true);
+
     public Reply Answer(Request request)
     {
         var authorization = kind is "cloud" or "servicenow" ? $"Basic {Convert.ToBase64String("bot:secret"u8)}" : "Bearer secret";
@@ -40,7 +43,8 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
             return (kind, path) switch
             {
                 ("cloud", ["rest", "api", "3", ..]) or ("jira", ["rest", "api", "2", ..]) => Jira(request.Method, path[3..], body),
-                ("servicenow", ["api", "now", "table", "incident", .. var rest]) => ServiceNow(request.Method, rest, body),
+                ("servicenow", ["api", "now", "table", "incident", .. var rest]) =>
+                    ServiceNow(request.Method, rest, body, showsJournal: query["sysparm_display_value"] == "true"),
                 ("thehive", ["api", "v1", .. var rest]) => TheHive(request.Method, rest, body),
                 ("gitlab", _) when !HasAccess => new(404),
                 ("gitlab", ["api", "v4", "projects", "soc%2Fcases"]) => Json(new { id = 7 }),
@@ -114,16 +118,21 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
         return string.Join('\n', node!["content"]!.AsArray().Select(block => Text(block!["content"]![0]!["text"], 32_767)));
     }
 
-    private Reply ServiceNow(string method, string[] path, JsonNode body)
+    private Reply ServiceNow(string method, string[] path, JsonNode body, bool showsJournal)
     {
-        static object Row(FakeTicket one) => new
+        JsonObject Row(FakeTicket one)
         {
-            sys_id = one.Id,
-            number = $"INC{one.Id}",
-            correlation_id = one.Fields["correlation_id"],
-            state = one.IsClosed ? "6" : "2",
-            work_notes = string.Join('\n', one.Comments),
-        };
+            var fields = new JsonObject
+            {
+                ["sys_id"] = one.Id,
+                ["number"] = $"INC{one.Id}",
+                ["correlation_id"] = (string?)one.Fields["correlation_id"],
+                ["state"] = one.IsClosed ? "6" : "2",
+            };
+            if (WorkNotes.CanRead) fields["work_notes"] = showsJournal ? string.Join('\n', one.Comments) : "";
+            return fields;
+        }
+
         static Reply Failed(string detail) => Json(new { error = new { message = "Operation Failed", detail } }, 403);
         switch (method, path)
         {
@@ -137,7 +146,7 @@ internal sealed class FakeTicketSystem(string kind, TimeProvider time)
             case ("GET" or "PATCH", [var id]):
                 if ((string?)body["state"] == "6" && ((string?)body["close_code"] != "Solution provided" || body["close_notes"] is null))
                     return Failed("Data Policy Exception: Resolution code");
-                if (body["work_notes"] is { } note) Comment(id, (string)note!);
+                if (body["work_notes"] is { } note && WorkNotes.CanWrite) Comment(id, (string)note!);
                 return Json(new { result = Row(Change(id, body["short_description"], 160, body["state"], "6")) });
             default: return new(405);
         }

@@ -60,6 +60,36 @@ public sealed class TicketLoginTests
         Assert.Equal((true, 2), (ticket.IsClosed, ticket.Comments.Count));
     }
 
+    [Theory]
+    [InlineData(true, false, "ignored the request to comment")]
+    [InlineData(false, false, "may not read result.work_notes")]
+    [InlineData(false, true, "may not read result.work_notes")]
+    public async Task Notes_wait_while_ServiceNow_does_not_confirm_them(bool canRead, bool canWrite, string error)
+    {
+        await using var it = await TicketRig.StartAsync("servicenow");
+        var alarm = it.Raise();
+        await it.SendAsync(it.Of(alarm));
+        it.Server.WorkNotes = (canRead, canWrite);
+        await it.WriteAsync(it.Of(alarm, Noted, "checked"));
+        Assert.Matches($"comments: 1; .*{error}", await it.RunAsync() ?? "");
+
+        it.Server.WorkNotes = (true, true);
+        await it.SendAsync();
+        Assert.Contains("checked", Assert.Single(it.Tickets[0].Comments), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""body: '{"comments": "{{text}}"}'""")]
+    [InlineData("confirm: none")]
+    public async Task A_changed_comment_request_is_not_looked_for_in_the_work_notes(string change)
+    {
+        await using var it = await TicketRig.StartAsync("servicenow", $", requests: {{comment: {{{change}}}}}");
+        it.Server.WorkNotes = (false, true);
+        var alarm = it.Raise();
+        await it.SendAsync(it.Of(alarm), it.Of(alarm, Noted, "checked"), it.Of(alarm, Closed));
+        Assert.True(it.Tickets[0].IsClosed);
+    }
+
     [Fact]
     public async Task A_template_for_another_api_needs_no_access_query()
     {

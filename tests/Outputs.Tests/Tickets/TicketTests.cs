@@ -158,7 +158,7 @@ public sealed class TicketTests
         await using var it = await TicketRig.StartAsync("servicenow");
         var alarm = it.Raise();
         await it.SendAsync(it.Of(alarm), it.Of(alarm, Closed));
-        it.Proxy = request => request.Method == "PATCH" ? new(200, "{}") : it.Server.Answer(request);
+        it.Proxy = request => request.Body.Contains("\"state\"", StringComparison.Ordinal) ? new(200, "{}") : it.Server.Answer(request);
         await it.WriteAsync(it.Of(alarm, Reopened));
         Assert.Contains("ignored the request to reopen", await it.RunAsync(), StringComparison.Ordinal);
     }

@@ -66,24 +66,39 @@ internal sealed class TicketClient(TicketOptions options, HttpSender http, Ticke
     private async Task<JsonNode?> RunOnceAsync(string name, TicketKey? key, Dictionary<string, string> values, CancellationToken cancel)
     {
         var request = options.Requests[name];
-        if (request.Unless is { } unless && await QueryAsync(unless, values, cancel) is [var done, ..]) return done;
+        if (request.Unless is { } unless)
+        {
+            var answer = await SendAsync(unless, values, cancel);
+            if (ResultsIn(answer, unless, values) is [var done, ..]) return done;
+
+            // ServiceNow omits a field that the account may not read. Sending anyway would add a comment with every attempt.
+            if (request.Confirm is { } field && TicketRequest.At(answer, field) is null)
+                throw Ignored($"The account may not read {field} of {key?.Name}; check its rights.");
+        }
+
         if (request.Lookup is { } lookup)
         {
             values["lookup"] = TicketRequest.At((await QueryAsync(lookup, values, cancel)).FirstOrDefault(), "id")?.ToString()
                 ?? throw new DestinationException($"{http.Name} offers no way to {name} {key?.Name}.") { Status = 409 };
         }
 
-        // A system may accept a request but keep the state. In ServiceNow, Closed is final.
+        // A system may accept a request but change nothing. In ServiceNow, Closed is final, and forbidden fields are skipped.
         var result = await SendAsync(request, values, cancel);
-        if (name is "close" or "reopen" && request.Unless is { } check && await QueryAsync(check, values, cancel) is [])
-            throw new DestinationException($"{http.Name} ignored the request to {name} {key?.Name}.") { Status = 409 };
+        var isChecked = request.Confirm is not null || name is "close" or "reopen";
+        if (isChecked && request.Unless is { } check && await QueryAsync(check, values, cancel) is [])
+            throw Ignored($"{http.Name} ignored the request to {name} {key?.Name}; check its state and the account's rights.");
         return result;
+
+        static DestinationException Ignored(string message) => new(message) { Status = 409 };
     }
 
-    // An unexpected response is never an empty result, because that would open a second ticket.
     private async Task<List<JsonNode?>> QueryAsync(
         TicketRequest request, Dictionary<string, string> values, CancellationToken cancel, bool isList = false) =>
-        await SendAsync(request, values, cancel) switch
+        ResultsIn(await SendAsync(request, values, cancel), request, values, isList);
+
+    // An unexpected response is never an empty result, because that would open a second ticket.
+    private List<JsonNode?> ResultsIn(JsonNode? answer, TicketRequest request, Dictionary<string, string> values, bool isList = false) =>
+        answer switch
         {
             JsonArray items => [.. items.Where(item => request.Matches(item, values))],
             JsonObject item when !isList => request.Matches(item, values) ? [item] : [],

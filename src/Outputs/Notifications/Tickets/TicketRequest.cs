@@ -9,10 +9,15 @@ namespace Massif.Outputs.Notifications.Tickets;
 internal sealed partial record TicketRequest(
     string Method, string Path, string Body, string Fields, string FieldsIn, string List, string Field, string Contains)
 {
+    private const string NoConfirm = "none";
+
     private static readonly TicketRequest Default = new("GET", "", "", "{}", "", "", "", "");
 
     /// <summary>A query that makes this request unnecessary if it has a result.</summary>
     public TicketRequest? Unless { get; init; }
+
+    /// <summary>The field in which <see cref="Unless"/> must find the change afterwards; null if the status proves it.</summary>
+    public string? Confirm { get; init; }
 
     /// <summary>A query whose first result supplies <c>{{lookup}}</c>.</summary>
     public TicketRequest? Lookup { get; init; }
@@ -22,6 +27,10 @@ internal sealed partial record TicketRequest(
     {
         if (map is null) return inherited;
         var old = inherited ?? Default;
+
+        // The inherited query may not find what another request writes, which would then be repeated for a day.
+        var isChanged = map.Has("body") || map.Has("path") || map.Has("unless");
+        var confirm = map.Text("confirm", isChanged ? NoConfirm : old.Confirm ?? NoConfirm);
         var request = new TicketRequest(
             map.Text("method", old.Method, Methods(), "GET, POST, PUT, PATCH"),
             ReadText(map, "path", inherited?.Path, samples),
@@ -33,6 +42,7 @@ internal sealed partial record TicketRequest(
             ReadText(map, "contains", old.Contains, samples))
         {
             Unless = Read(map.Map("unless", required: false), old.Unless, samples),
+            Confirm = confirm == NoConfirm ? null : confirm,
             Lookup = Read(map.Map("lookup", required: false), old.Lookup, samples),
         };
         map.End();
