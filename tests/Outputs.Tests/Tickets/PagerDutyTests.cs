@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Outputs.Notifications.PagerDuty;
 using static Massif.Cep.IncidentChangeKind;
 
 namespace Massif.Outputs.Tests.Tickets;
@@ -126,6 +128,48 @@ public sealed class PagerDutyTests
         await it.SendAsync(it.Of(alarm));
         await it.SendAsync(it.Of(AlarmVerb.Acknowledge, alarm));
         Assert.Equal(["acknowledge"], _pager.States);
+    }
+
+    [Fact]
+    public async Task An_alert_that_cannot_be_followed_is_counted_and_a_retry_resolves_it()
+    {
+        await using var it = await StartAsync();
+        await it.SendAsync(it.Of(it.Raise("oldest")));
+        var state = JsonNode.Parse(await File.ReadAllTextAsync(it.PagesFile))!;
+        var pages = state["pages"]!.AsArray();
+        while (pages.Count < PageBook.PagesMax)
+            pages.Add(JsonNode.Parse($$"""{"key": "{{pages.Count}}", "incidents": ["other"], "alarms": []}"""));
+        await File.WriteAllTextAsync(it.PagesFile, state.ToJsonString());
+        await it.RestartAsync();
+        await it.SendAsync(it.Of(it.Raise("newest")));
+
+        await it.RestartAsync();
+        var (record, reason) = Assert.Single(it.TakeRejected());
+        Assert.Contains(_pager.Alerts[0].Key, reason, StringComparison.Ordinal);
+        await it.SendAsync(record);
+        Assert.Equal(["resolve", "trigger"], _pager.States);
+        Assert.Empty(it.TakeRejected());
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("{")]
+    public async Task A_lost_list_of_alerts_is_counted_once(string? contents)
+    {
+        await using var it = await StartAsync();
+        await it.SendAsync(it.Of(it.Raise(), Noted, "a record without an alert"));
+        await it.RestartAsync(isResumed: true);
+        Assert.Empty(it.TakeRejected());
+
+        File.Delete(it.PagesFile);
+        if (contents is not null) await File.WriteAllTextAsync(it.PagesFile, contents);
+        await it.RestartAsync(isResumed: true);
+        var (record, reason) = Assert.Single(it.TakeRejected());
+        Assert.Contains("by hand", reason, StringComparison.Ordinal);
+        await it.RestartAsync(isResumed: true);
+        await it.SendAsync(record);
+        Assert.Empty(it.TakeRejected());
+        Assert.Empty(_pager.Alerts);
     }
 
     [Fact]

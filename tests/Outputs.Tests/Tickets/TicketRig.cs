@@ -34,6 +34,8 @@ internal sealed class TicketRig : IAsyncDisposable
 
     public string StateFile => Path.Combine(_folder, "soc.tickets.json");
 
+    public string PagesFile => Path.Combine(_folder, "soc.pages.json");
+
     private long Now => (_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
 
     public static async Task<TicketRig> StartAsync(string kind, string more = "")
@@ -68,7 +70,7 @@ internal sealed class TicketRig : IAsyncDisposable
     {
         if (_destination is not null) await _destination.DisposeAsync();
         _time.Advance(TimeSpan.FromSeconds(1));
-        var context = new DestinationContext("soc", _folder, _time, NullLogger.Instance) { IsResumed = isResumed };
+        var context = new DestinationContext("soc", _folder, _time, NullLogger.Instance) { IsResumed = isResumed, HasRecords = isResumed };
         _destination = (ITimedDestination)OutputSettings.Of(Output).Options.Create(context);
         await _destination.OpenAsync(default, default);
     }
@@ -104,6 +106,14 @@ internal sealed class TicketRig : IAsyncDisposable
         var action = new AlarmAction(verb) { Alarms = [.. alarms.Select(alarm => $"{alarm.Id}")] };
         var decision = new PastDecision(++_records, _time.GetUtcNow(), _time.GetUtcNow(), "alice", "alarms", 1, [.. action.Changes()]);
         return Record(OutputItemKind.Decision, decision.ToJson());
+    }
+
+    /// <summary>Returns what the output has given up since the last call.</summary>
+    public List<(OutputRecord Record, string Reason)> TakeRejected()
+    {
+        var taken = new List<(OutputRecord, string)>();
+        _destination!.MoveRejected((records, refused) => taken.AddRange(refused.Select(one => (records[one.Index], one.Reason))));
+        return taken;
     }
 
     public Task<WriteResult> WriteAsync(params OutputRecord[] records) => _destination!.WriteAsync(records, default);

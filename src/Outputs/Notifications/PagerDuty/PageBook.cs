@@ -12,6 +12,7 @@ internal sealed partial class PageBook(DestinationContext context)
     /// <summary>The most alerts that are followed. Teams that resolve only in PagerDuty would otherwise fill the file.</summary>
     public const int PagesMax = 5_000;
 
+    private const string RetryPrefix = "page/"; // Of the ID of a rejected record. The key of its alert follows.
     private const int IncidentsMax = 50; // Of one summary. A larger one is resolved by hand.
     private const int AlarmsMax = 10; // Of one alert. Acknowledging an incident acknowledges all of them.
     private const int AppliedMax = 8_192; // One block.
@@ -22,17 +23,35 @@ internal sealed partial class PageBook(DestinationContext context)
 
     public IEnumerable<Page> Waiting => _state.Pages.Where(page => page.Due != PageStep.None);
 
+    /// <summary>Returns whether a record is one of <see cref="MoveForgotten"/> that an operator has resent.</summary>
+    public static bool IsRetry(OutputRecord record) => record.Id.ToString().StartsWith(RetryPrefix, StringComparison.Ordinal);
+
     public void Load()
     {
-        if (_isChanged || !File.Exists(_path)) return; // It is opened again after a failure to save.
-        try
+        if (_isChanged) return; // It is opened again after a failure to save.
+        if (Read() is { } state)
         {
-            _state = JsonSerializer.Deserialize(File.ReadAllBytes(_path), PageJsonContext.Default.PageState) ?? throw new JsonException();
+            _state = state;
+            return;
         }
-        catch (JsonException)
-        {
-            LogForgotten(context.Logger, context.Output, "earlier alerts", $"{_path} is corrupt");
-        }
+
+        if (context.HasRecords || File.Exists(_path))
+            Forget("", $"{_path} was missing or corrupt; resolve earlier alerts in PagerDuty by hand");
+        _isChanged = true; // Even if empty, so that a missing file means a loss.
+        TrySave();
+    }
+
+    /// <summary>Hands over the alerts that are no longer followed, as records that resolve them.</summary>
+    public void MoveForgotten(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store)
+    {
+        if (_state.Forgotten is not [_, ..] forgotten) return;
+        var now = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
+        store(
+            [.. forgotten.Select(one => new OutputRecord(new(RetryPrefix + one.Key), now, default))],
+            [.. forgotten.Select((one, index) => new RefusedRecord(index, one.Reason))]);
+        forgotten.Clear();
+        _isChanged = true;
+        TrySave(); // At worst, a restart lists them twice.
     }
 
     /// <exception cref="DestinationException">The file cannot be written.</exception>
@@ -61,7 +80,7 @@ internal sealed partial class PageBook(DestinationContext context)
         }
         catch (DestinationException failure)
         {
-            LogForgotten(context.Logger, context.Output, "the latest alerts after a restart", failure.Message);
+            LogProblem(context.Logger, context.Output, $"a restart would leave the latest alerts open in PagerDuty: {failure.Message}");
         }
     }
 
@@ -77,7 +96,8 @@ internal sealed partial class PageBook(DestinationContext context)
         if (isFollowed) _state.Pages.Add(new(key, open, [.. worst]) { Due = isAcknowledged ? PageStep.Acknowledge : PageStep.None });
         _isChanged = true;
         if (_state.Pages.Count <= PagesMax) return;
-        LogForgotten(context.Logger, context.Output, _state.Pages[0].Key, $"{PagesMax} later alerts are open");
+        var oldest = _state.Pages[0].Key;
+        Forget(oldest, $"{PagesMax} later alerts are open; resolve {oldest} in PagerDuty by hand, or with massif output retry");
         _state.Pages.RemoveAt(0);
     }
 
@@ -92,9 +112,10 @@ internal sealed partial class PageBook(DestinationContext context)
         }
     }
 
-    /// <summary>Follows a record that closes, merges or acknowledges. Others are ignored.</summary>
+    /// <summary>Follows a record that closes, merges, acknowledges or retries. Others are ignored.</summary>
     public void Follow(OutputRecord record)
     {
+        if (IsRetry(record)) Resolve(record.Id.ToString()[RetryPrefix.Length..]);
         if (record.Bytes.IsEmpty) return;
         if (NotificationOptions.ChangeIn(record) is { } change)
         {
@@ -118,6 +139,32 @@ internal sealed partial class PageBook(DestinationContext context)
         _isChanged = true;
     }
 
+    /// <summary>Returns null if the file is missing or corrupt.</summary>
+    private PageState? Read()
+    {
+        try
+        {
+            return File.Exists(_path) ? JsonSerializer.Deserialize(File.ReadAllBytes(_path), PageJsonContext.Default.PageState) : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private void Forget(string key, string reason)
+    {
+        LogProblem(context.Logger, context.Output, reason);
+        _state.Forgotten.Add(new(key, reason));
+    }
+
+    private void Resolve(string key)
+    {
+        if (key.Length == 0 || _state.Pages.Exists(page => page.Key == key)) return;
+        _state.Pages.Add(new(key, [], []) { Due = PageStep.Resolve });
+        _isChanged = true;
+    }
+
     /// <summary>Keeps the alerts of an absorbed incident open until the survivor ends, because nobody may have seen them yet.</summary>
     private void Merge(string absorbed, string survivor)
     {
@@ -134,6 +181,6 @@ internal sealed partial class PageBook(DestinationContext context)
         return true;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: resolve {Alerts} in PagerDuty by hand: {Reason}")]
-    private static partial void LogForgotten(ILogger logger, string output, string alerts, string reason);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Reason}")]
+    private static partial void LogProblem(ILogger logger, string output, string reason);
 }

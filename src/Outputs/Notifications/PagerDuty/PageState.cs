@@ -13,7 +13,16 @@ internal enum PageStep : byte
 /// <summary>The stored state of a PagerDuty output.</summary>
 /// <param name="Pages">The alerts that were not resolved, oldest first.</param>
 /// <param name="Applied">The IDs of the latest records, because a block that is delivered again must not resolve a later alert.</param>
-internal sealed record PageState(List<Page> Pages, List<string> Applied);
+internal sealed record PageState(List<Page> Pages, List<string> Applied)
+{
+    /// <summary>What is no longer followed, until it is among the output's rejected records.</summary>
+    public List<ForgottenPage> Forgotten { get; set; } = [];
+}
+
+/// <summary>An alert that will not be resolved with its incident.</summary>
+/// <param name="Key">Its <c>dedup_key</c>; empty for the unknown alerts of a lost file.</param>
+/// <param name="Reason">What happened, and what to do.</param>
+internal sealed record ForgottenPage(string Key, string Reason);
 
 /// <summary>An alert in PagerDuty.</summary>
 /// <param name="Key">Its <c>dedup_key</c>.</param>

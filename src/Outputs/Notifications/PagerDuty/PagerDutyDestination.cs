@@ -43,13 +43,15 @@ internal sealed partial class PagerDutyDestination : ITimedDestination
         }
         catch (DestinationException)
         {
-            await _triggers.WriteAsync(records, cancel); // The block comes again, but its alerts must not wait for the disk.
+            await TriggerAsync(records, cancel); // The block comes again, but its alerts must not wait for the disk.
             await _triggers.ContinueAsync(cancel);
             throw;
         }
 
-        return await _triggers.WriteAsync(records, cancel);
+        return await TriggerAsync(records, cancel);
     }
+
+    public void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store) => _book.MoveForgotten(store);
 
     public async Task<string?> ContinueAsync(CancellationToken cancel)
     {
@@ -67,6 +69,14 @@ internal sealed partial class PagerDutyDestination : ITimedDestination
     {
         await _triggers.DisposeAsync();
         _client.Dispose();
+    }
+
+    /// <summary>Passes on all records but the book's own, which would pass for gaps.</summary>
+    private async Task<WriteResult> TriggerAsync(IReadOnlyList<OutputRecord> records, CancellationToken cancel)
+    {
+        var others = records.Index().Where(one => !PageBook.IsRetry(one.Item)).ToList();
+        var result = await _triggers.WriteAsync([.. others.Select(one => one.Item)], cancel);
+        return result with { Refused = [.. result.Refused.Select(one => one with { Index = others[one.Index].Index })] };
     }
 
     private async Task UpdateAsync(Page page, CancellationToken cancel)
