@@ -26,13 +26,22 @@ internal sealed class MessageMaker(string output, Uri? console)
     /// <param name="news">Why people are told of it.</param>
     /// <param name="closedAt">When somebody closed an alarm of it: what comes after that is another message. 0 if nobody did.</param>
     /// <param name="restAt">When the summary of further incidents comes, nanoseconds since 1970 UTC; null if there is no limit yet.</param>
-    public Notification Of(Incident incident, IReadOnlyCollection<string> edges, IncidentNews news, long closedAt, long? restAt)
+    /// <param name="further">The keys to which it has spread.</param>
+    public Notification Of(
+        Incident incident,
+        IReadOnlyCollection<string> edges,
+        IncidentNews news,
+        long closedAt,
+        long? restAt,
+        IReadOnlyList<AlarmKeyField>? further = null)
     {
+        List<string> keys = [.. (further ?? []).Select(SafeText.Of)];
         var text = new StringBuilder();
         var severity = WordOf(incident.Severity);
         text.Append(CultureInfo.InvariantCulture, $"{severity}: {SafeText.Of(incident.Title, TitleMax)}\n");
         if (news == IncidentNews.IsMoreSevere) text.Append("Update: the severity of this incident has increased.\n");
         if (news == IncidentNews.GoesOn) text.Append("Update: this incident was closed, but the attack continues.\n");
+        if (news == IncidentNews.HasSpread) text.Append("Update: this incident also involves ").Append(Listed(keys)).Append(".\n");
         text.Append('\n');
         var entities = incident.Entities.Where(KeyParts.IsEntity).ToLookup(entity => IsTarget(entity.Field));
         AddFields(text, "Who", entities[false]);
@@ -62,7 +71,9 @@ internal sealed class MessageMaker(string output, Uri? console)
         }
 
         var subject = $"{severity}: {SafeText.Of(incident.Title)}";
-        return Make(NotificationKind.Incident, incident.Severity, subject, text, [incident], MissingAlarms.None, MarkOf(closedAt));
+        var mark = MarkOf(closedAt) + string.Join('\n', keys);
+        var message = Make(NotificationKind.Incident, incident.Severity, subject, text, [incident], MissingAlarms.None, mark);
+        return message with { IsUpdate = news == IncidentNews.HasSpread };
     }
 
     /// <summary>Returns the message about what was too much for an hour.</summary>

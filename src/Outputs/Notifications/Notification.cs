@@ -29,6 +29,9 @@ internal enum IncidentNews : byte
 
     /// <summary>Somebody closed it, and the attack goes on.</summary>
     GoesOn,
+
+    /// <summary>It has further keys.</summary>
+    HasSpread,
 }
 
 /// <summary>A message for people and programs.</summary>
@@ -50,6 +53,9 @@ internal sealed record Notification(NotificationKind Kind, string Id, AlarmSever
 
     /// <summary>The IDs of those incidents whose alarms are all closed or withdrawn.</summary>
     public IReadOnlyList<string> Ended { get; init; } = [];
+
+    /// <summary>Whether it only adds keys to an incident that people know.</summary>
+    public bool IsUpdate { get; init; }
 
     /// <summary>The rejected message that this one replaces; null if it replaces none.</summary>
     public Notification? Original { get; init; }

@@ -4,8 +4,8 @@ using Massif.Contracts;
 namespace Massif.Outputs.Notifications;
 
 /// <summary>
-/// Decides which message is due: one for each incident, another one when it becomes more severe or goes on after somebody closed it, and
-/// one summary of what is too much for an hour. Times are arguments, in nanoseconds since 1970 UTC; the clock may step.
+/// Decides which message is due: one for each incident, another one when it becomes more severe, spreads, or goes on after somebody closed
+/// it, and one summary of what is too much for an hour. Times are arguments, in nanoseconds since 1970 UTC; the clock may step.
 /// </summary>
 /// <remarks>
 /// A flood of unimportant incidents must not delay the message about the attack behind it. So only messages that are at least as severe
@@ -77,7 +77,7 @@ internal sealed class Notifier
         Incident = alarm.Incident?.ToString(),
     };
 
-    /// <summary>Follows a merge or split. A source that leaves a flood is announced with its next alarm.</summary>
+    /// <summary>Follows a merge, split or automatic closing. A source that leaves a flood is announced with its next alarm.</summary>
     public void Add(IncidentChange change)
     {
         var (incident, other) = (change.Incident.ToString(), change.Other?.ToString());
@@ -85,6 +85,12 @@ internal sealed class Notifier
         {
             foreach (var known in _alarms.Values.Where(known => known.Alarm.Incident == other).ToList())
                 _alarms[known.Alarm.Id] = known with { Alarm = known.Alarm with { Incident = incident } };
+        }
+
+        if (change is { Kind: IncidentChangeKind.Closed, By: "" }) // People close with a decision, which says more.
+        {
+            foreach (var known in _alarms.Values.Where(known => known.Alarm.Incident == incident && change.Time > known.ClosedAt).ToList())
+                _alarms[known.Alarm.Id] = known with { ClosedAt = change.Time, ClosedUntil = known.ClosedUntil ?? change.Time };
         }
 
         if (change.Kind != IncidentChangeKind.Split) return;
@@ -138,7 +144,17 @@ internal sealed class Notifier
     public void SetBack(long step)
     {
         foreach (var (id, known) in _alarms.ToList())
-            _alarms[id] = known with { Due = known.Due - step, Arrived = known.Arrived - step, Seen = known.Seen - step };
+        {
+            _alarms[id] = known with
+            {
+                Due = known.Due - step,
+                Arrived = known.Arrived - step,
+                Seen = known.Seen - step,
+                UpdateDue = known.UpdateDue - step,
+                QuietUntil = known.QuietUntil - step,
+            };
+        }
+
         _state = _state with { HourBegan = _state.HourBegan - step };
         if (_state.Missing != MissingAlarms.None) _state = _state with { MissingDue = _state.MissingDue - step };
     }
@@ -148,6 +164,7 @@ internal sealed class Notifier
     {
         var next = long.MaxValue;
         foreach (var known in _alarms.Values) next = Math.Min(next, known.Due ?? long.MaxValue);
+        foreach (var known in _alarms.Values) next = Math.Min(next, known.UpdateDue ?? long.MaxValue);
         if (_state.Missing != MissingAlarms.None) next = Math.Min(next, _state.MissingDue);
         return next == long.MaxValue ? null : TimeSpan.FromTicks(Math.Clamp(next - now, 0, 60 * Second) / 100);
     }
@@ -155,7 +172,7 @@ internal sealed class Notifier
     /// <summary>Returns the message that is due; null if none is. It is due until <see cref="OnSent"/>.</summary>
     public Notification? Next(long now)
     {
-        if ((NextIncident(now) ?? NextWithdrawal(now)) is not { } message) return null;
+        if ((NextIncident(now) ?? NextUpdate(now) ?? NextWithdrawal(now)) is not { } message) return null;
         var open = _alarms.Values.Where(known => known is { ClosedUntil: null, IsWithdrawn: false })
             .SelectMany(known => new[] { known.Alarm.Id, known.Alarm.Incident }).ToHashSet();
         var ended = message.Incidents.Where(one => !open.Contains(one.Id) && !one.Alarms.Any(alarm => open.Contains(alarm.Id)));
@@ -166,12 +183,16 @@ internal sealed class Notifier
     public void OnSent(Notification message, long now)
     {
         foreach (var incident in message.Incidents) Settle(incident, incident.Severity);
+        var quietUntil = now + (message.IsUpdate ? Hour : _settings.FloodWait.Ticks * 100);
+        foreach (var alarm in message.Incidents.SelectMany(incident => incident.Alarms))
+            _alarms[alarm.Id] = _alarms[alarm.Id] with { UpdateDue = null, QuietUntil = quietUntil };
         if (message.Kind == NotificationKind.Withdrawal)
             foreach (var alarm in message.Incidents.SelectMany(incident => incident.Alarms)) _alarms.Remove(alarm.Id);
         if (message.Missing != MissingAlarms.None) _state = _state with { Missing = MissingAlarms.None };
+        var counted = message.IsUpdate ? AlarmSeverity.Low : message.Severity; // Updates must not delay new incidents.
         _state = now >= HourEnd
-            ? _state with { HourBegan = now, Severities = [message.Severity] }
-            : _state with { Severities = [.. _state.Severities, message.Severity] };
+            ? _state with { HourBegan = now, Severities = [counted] }
+            : _state with { Severities = [.. _state.Severities, counted] };
     }
 
     private static long TimeOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
@@ -203,9 +224,8 @@ internal sealed class Notifier
         if (worst is not null && (isNewHour || Left(worst.Severity) > 0))
         {
             var isLast = !isNewHour && Left(worst.Severity) == 1;
-            var edges = worst.Alarms.SelectMany(alarm => _alarms[alarm.Id].Edges).Distinct().Order(StringComparer.Ordinal).ToList();
             var restAt = isLast || _settings.PerHour == 1 ? NextHourEnd(now) : default(long?);
-            return _maker.Of(worst, edges, NewsOf(worst), ClosedAt(worst), restAt);
+            return _maker.Of(worst, EdgesOf(worst), NewsOf(worst), ClosedAt(worst), restAt);
         }
 
         if (hasMissing && Left(_state.Missing.Severity) > 0) return _maker.Summary([], 0, _state.Missing, _state.MissingDue);
@@ -215,6 +235,46 @@ internal sealed class Notifier
         if (hasMissing) _state = _state with { MissingDue = HourEnd };
         return null;
     }
+
+    /// <summary>Returns the message about an announced incident that has further keys.</summary>
+    private Notification? NextUpdate(long now)
+    {
+        bool IsWaiting(KnownAlarm known) => known.UpdateDue is { } time && IsDue(time, now);
+        if (!_alarms.Values.Any(IsWaiting)) return null;
+        var hasRoom = now >= HourEnd || Left(AlarmSeverity.Low) > 0;
+        foreach (var incident in hasRoom ? JoinAlarms().OrderByDescending(one => one.Severity).ToList() : [])
+        {
+            var alarms = incident.Alarms.Select(alarm => _alarms[alarm.Id]).ToList();
+            if (alarms.Exists(IsWaiting) && FurtherKeys.Of(alarms, known => known.UpdateDue is not null) is [_, ..] keys)
+                return _maker.Of(incident, EdgesOf(incident), IncidentNews.HasSpread, ClosedAt(incident), null, keys);
+        }
+
+        foreach (var known in _alarms.Values.Where(IsWaiting).ToList())
+            _alarms[known.Alarm.Id] = known with { UpdateDue = hasRoom ? null : HourEnd };
+        return null;
+    }
+
+    /// <summary>Takes the new alarms of an announced incident, and plans an update if they have further keys.</summary>
+    private void Absorb(Incident incident, AlarmSeverity told, long now)
+    {
+        var alarms = incident.Alarms.Select(alarm => _alarms[alarm.Id]).ToList();
+        if (FurtherKeys.Of(alarms, known => known.Told is null) is [_, ..])
+        {
+            var due = Math.Max(now, alarms.Max(known => known.QuietUntil));
+            foreach (var known in alarms.Where(known => known.Told is null)) _alarms[known.Alarm.Id] = known with { UpdateDue = due };
+        }
+
+        Settle(incident, told);
+    }
+
+    private IEnumerable<Incident> JoinAlarms()
+    {
+        var alarms = _alarms.Values.Where(known => !known.IsWithdrawn).Select(known => known.Alarm);
+        return Incidents.Join(alarms, Assets.None, mergesFloods: true).Select(WithoutClosed);
+    }
+
+    private List<string> EdgesOf(Incident incident) =>
+        [.. incident.Alarms.SelectMany(alarm => _alarms[alarm.Id].Edges).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Agreed time was reset (T18). What was closed during the wrong time counts as closed now.</summary>
     private void ResetTime(long now)
@@ -253,12 +313,10 @@ internal sealed class Notifier
         var floods = _alarms.Values.Where(known => known.ClosedUntil is null).GroupBy(known => FloodOf(known.Alarm))
             .Where(alike => alike.Key is not null && alike.Any(known => known.Told is not null))
             .ToDictionary(alike => alike.Key!, alike => alike.Max(known => known.Arrived) + (_settings.FloodWait.Ticks * 100));
-        var alarms = _alarms.Values.Where(known => !known.IsWithdrawn).Select(known => known.Alarm);
-        foreach (var whole in Incidents.Join(alarms, Assets.None, mergesFloods: true))
+        foreach (var incident in JoinAlarms())
         {
-            var incident = WithoutClosed(whole);
             if (!incident.Alarms.Any(alarm => _alarms[alarm.Id].Due is { } time && IsDue(time, now))) continue;
-            if (ToldOf(incident) is { } told && told >= incident.Severity) Settle(incident, told);
+            if (ToldOf(incident) is { } told && told >= incident.Severity) Absorb(incident, told, now);
             else if (incident.Alarms.Min(HeldUntil) is var until && IsDue(until, now)) due.Add(incident);
             else foreach (var alarm in incident.Alarms) _alarms[alarm.Id] = _alarms[alarm.Id] with { Due = until };
         }

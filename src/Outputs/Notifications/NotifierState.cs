@@ -70,6 +70,14 @@ internal sealed record KnownAlarm(IncidentAlarm Alarm, long Seen)
     /// </summary>
     public AlarmSeverity? Told { get; init; }
 
+    /// <summary>When an update names its further keys; null if it has none that people must hear of.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long? UpdateDue { get; init; }
+
+    /// <summary>The earliest time of the next update about its incident.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long QuietUntil { get; init; }
+
     /// <summary>Gets when somebody closed it for the last time, in agreed time; 0 if nobody did.</summary>
     public long ClosedAt { get; init; }
 

@@ -49,6 +49,65 @@ public sealed class NotifierTests
     }
 
     [Fact]
+    public void Further_keys_of_severe_alarms_are_collected_and_then_announced_at_most_hourly()
+    {
+        AddLogin("root", AlarmSeverity.High);
+        Pass(5 * Second);
+        var first = Sent();
+        AddLogin("alice", AlarmSeverity.High);
+        AddLogin("bob", AlarmSeverity.High);
+        Pass(5 * Second);
+        Assert.Null(Next());
+        Assert.NotNull(_notifier.PauseAt(_now));
+        Pass(115 * Second);
+        var second = Sent();
+        Assert.Matches("Update: this incident also involves [^\n]*alice[^\n]*bob", second.Text);
+        Assert.Equal((first.Thread, true), (second.Thread, first.Id != second.Id));
+
+        AddLogin("carol", AlarmSeverity.High);
+        Pass(Hour - Second);
+        Assert.Null(Next());
+        _notifier = Start(NotifierState.FromJson(_notifier.State.ToJson())!);
+        Pass(Second);
+        Assert.Matches("also involves [^\n,]*carol[^\n,]*\n", Sent().Text);
+
+        AddLogin("minor", AlarmSeverity.Medium);
+        AddLogin("closed", AlarmSeverity.High, "0123456789abcdef0123456789abcdef");
+        Pass(5 * Second);
+        Assert.Null(Next());
+        Do(new(AlarmVerb.Close) { Alarms = ["0123456789abcdef0123456789abcdef"] });
+        Pass(2 * Hour);
+        Assert.Null(Next());
+        Assert.Null(_notifier.PauseAt(_now));
+    }
+
+    [Fact]
+    public void Further_keys_do_not_use_up_the_limit_of_new_incidents()
+    {
+        AddLogin("root", AlarmSeverity.High);
+        Pass(5 * Second);
+        Sent();
+        AddLogin("alice", AlarmSeverity.High);
+        Pass(120 * Second);
+        Sent();
+        Add("a", "10.0.1.1", AlarmSeverity.High);
+        Add("b", "10.0.1.2", AlarmSeverity.High);
+        Pass(5 * Second);
+        Assert.Equal(["a", "b"], new[] { Sent().Thread, Sent().Thread }.Order());
+    }
+
+    [Fact]
+    public void An_incident_that_the_cores_closed_while_its_message_waited_has_ended()
+    {
+        var id = new AlarmId(1);
+        var alarm = new IncidentAlarm($"{id}", "wrong-time", "", AlarmSeverity.High, [], _now, _now, 1) { Incident = $"{id}" };
+        _notifier.Add(alarm, [], true, _now);
+        _notifier.Add(new IncidentChange(id, IncidentChangeKind.Closed, null, [], "", "", _now));
+        Pass(5 * Second);
+        Assert.Equal([$"{id}"], Sent().Ended);
+    }
+
+    [Fact]
     public void A_closed_incident_comes_again_when_the_attack_goes_on()
     {
         const string Id = "0123456789abcdef0123456789abcdef";
@@ -372,6 +431,12 @@ public sealed class NotifierTests
         if (hasCodes) decision = decision with { Changes = [], Details = action.Describe() };
         _notifier.Add(decision, _now);
         return decision;
+    }
+
+    private void AddLogin(string user, AlarmSeverity severity, string? id = null)
+    {
+        AlarmKeyField[] key = [new("source.ip", "10.0.0.1"), new("user.name", user)];
+        _notifier.Add(new(id ?? user, "login", "", severity, [.. key], _now, _now, 1) { Incident = "logins" }, [], true, _now);
     }
 
     private void Add(string id, string address, AlarmSeverity severity, long count = 5, long? at = null)
