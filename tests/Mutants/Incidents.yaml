@@ -256,3 +256,24 @@
       find: 'alarm.RuleId == BuiltInRule.WrongTime.Id && isUntouched'
       replace: 'isUntouched'
   test: FutureAlarmTests.A_reset_dates_back_the_alarms_of_the_wrong_time_and_closes_the_one_that_reported_it
+
+- name: Outputs do not learn that a reset closed an incident
+  patches:
+    - file: src/Replicated/Casework/CaseDesk.cs
+      find: 'new(incident, IncidentChangeKind.Closed, null'
+      replace: 'new(incident, IncidentChangeKind.Noted, null'
+  test: FutureAlarmTests.Outputs_learn_that_the_reset_closed_an_incident
+
+- name: A reset leaves the case of the wrong time open
+  patches:
+    - file: src/Replicated/Casework/CaseDesk.cs
+      find: 'part.File with { Closed = true }'
+      replace: 'part.File'
+  test: FutureAlarmTests.A_case_with_a_note_is_closed_too_so_that_it_can_be_reopened
+
+- name: A reset closes an incident that has an open alarm
+  patches:
+    - file: src/Replicated/Casework/CaseDesk.cs
+      find: 'Book.AlarmsOf(incident).Any('
+      replace: 'Book.AlarmsOf(incident).All('
+  test: FutureAlarmTests.An_incident_with_another_open_alarm_stays_open

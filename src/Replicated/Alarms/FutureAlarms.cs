@@ -17,7 +17,13 @@ internal static class FutureAlarms
             triage.Store.Relist(alarm.DatedBackTo(reset.To));
             incidents?.ForgetEntities(id); // They would otherwise join the alarms of that future day.
             var isUntouched = triage.Find(id.ToString()) is null or { State: AlarmState.Open, Assignee: null };
-            if (alarm.RuleId == BuiltInRule.WrongTime.Id && isUntouched) triage.Close(id, reset.To, "cause.time_reset");
+            if (alarm.RuleId == BuiltInRule.WrongTime.Id && isUntouched) Close(triage, id, reset.To);
         }
+    }
+
+    private static void Close(AlarmTriage triage, AlarmId alarm, long time)
+    {
+        triage.Close(alarm, time, "cause.time_reset");
+        triage.Casework?.OnClosed(alarm, time, "agreed time was reset"); // The text is part of the feed.
     }
 }

@@ -18,4 +18,7 @@ internal interface ICasework
 
     /// <summary>Reopens the case of an alarm that is new or has fired again.</summary>
     void OnAlarm(Alarm alarm);
+
+    /// <summary>Closes the case of an alarm that the cores have closed at an agreed time, unless it has another open one.</summary>
+    void OnClosed(AlarmId alarm, long time, string reason);
 }

@@ -72,6 +72,15 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
         if (alarm.Incident is { } incident) Reopen($"{incident}", () => [alarm.Id]);
     }
 
+    /// <remarks>The case gets no entry, because each entry is proven by a signed decision. The alarm has the note.</remarks>
+    public void OnClosed(AlarmId alarm, long time, string reason)
+    {
+        if (Book.IncidentOf(alarm) is not { } incident) return;
+        if (Book.AlarmsOf(incident).Any(id => Triage.Find($"{id}")?.State != AlarmState.Closed)) return;
+        foreach (var part in Files.PartsOf($"{incident}")) Files.Put(part.Id, part.File with { Closed = true });
+        Publish(new(incident, IncidentChangeKind.Closed, null, [], "", reason, time));
+    }
+
     /// <summary>Lets the parts of cases follow a merge or a split.</summary>
     public void Follow(IncidentChange change)
     {

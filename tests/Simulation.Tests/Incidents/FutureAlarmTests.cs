@@ -19,10 +19,41 @@ public sealed class FutureAlarmTests
     }
 
     [Fact]
+    public void Outputs_learn_that_the_reset_closed_an_incident()
+    {
+        var rig = AfterReset(FeatureLevels.Newest);
+        var change = Assert.Single(rig.Changes, change => change.Kind == IncidentChangeKind.Closed);
+        Assert.Equal((rig.Alarms[^1].Incident, "", "agreed time was reset"), (change.Incident, change.By, change.Text));
+    }
+
+    [Fact]
+    public void A_case_with_a_note_is_closed_too_so_that_it_can_be_reopened()
+    {
+        var rig = AfterReset(FeatureLevels.Newest, rig => Decide(rig, new(AlarmVerb.Comment) { Text = "looking" }));
+        Decide(rig, new(AlarmVerb.Reopen));
+        Assert.Equal(IncidentChangeKind.Reopened, rig.Changes[^1].Kind);
+    }
+
+    [Fact]
+    public void An_incident_with_another_open_alarm_stays_open()
+    {
+        var rig = AfterReset(FeatureLevels.Newest, rig =>
+        {
+            var (other, own) = (rig.Alarms[0].Id, rig.Alarms[^1].Id);
+            rig.Edit(book => book.Merge(other, own));
+        });
+        Assert.Single(rig.Alarms, alarm => rig.State.Get<AlarmTriage>().Find($"{alarm.Id}")?.State == AlarmState.Closed);
+        Assert.DoesNotContain(rig.Changes, change => change.Kind == IncidentChangeKind.Closed);
+    }
+
+    [Fact]
     public void A_released_level_keeps_their_dates() =>
         Assert.All(AfterReset(FeatureLevels.Level3).Alarms, alarm => Assert.Equal(0, alarm.Moves));
 
-    private static IncidentRig AfterReset(int level)
+    private static void Decide(IncidentRig rig, AlarmAction action) =>
+        rig.Decide(DecisionKind.Alarms, (action with { Alarms = [$"{rig.Alarms[^1].Id}"] }).ToString());
+
+    private static IncidentRig AfterReset(int level, Action<IncidentRig>? beforeReset = null)
     {
         var rig = new IncidentRig(Lines.Rules, level);
         rig.Send(Guess(Intruder));
@@ -30,6 +61,7 @@ public sealed class FutureAlarmTests
         rig.Time = right.AddYears(1);
         rig.Send(Account("db-1"));
         rig.Raise(BuiltInRule.WrongTime);
+        beforeReset?.Invoke(rig);
         rig.ResetTime(right.AddMinutes(1));
         return rig;
     }
