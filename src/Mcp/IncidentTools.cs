@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
@@ -12,10 +11,8 @@ namespace Massif.Mcp;
 /// <summary>The tools that read incidents.</summary>
 internal static class IncidentTools
 {
-    // A story has the first and last lines that its worst alarms list. The tool alarm has the rest.
-    private const int AlarmsShown = 20, AlarmsWithLines = 5, LinesAtEachEnd = 2, EntriesShown = 50;
-
-    private static readonly string[] LineFields = ["event.id", "@timestamp", "host.name", "message"];
+    // So few that the lines, the rules and the notes fit into the answer too.
+    private const int AlarmsShown = 10, AlarmsWithLines = 5, EntriesShown = 50;
 
     public static ReadTool List { get; } = new(
         "incidents", "List incidents",
@@ -55,16 +52,15 @@ internal static class IncidentTools
         var entries = from section in whole.Sections(time => time.ToString("u", CultureInfo.InvariantCulture))
                       from item in section
                       select new { Section = section.Key, item.Line, item.Text };
-        var lines = await Task.WhenAll(incident.Worst(AlarmsWithLines).Select(alarm => ReadLinesAsync(caller.Cores, alarm, cancel)));
-        foreach (var gap in lines.Select(one => one.Gap).OfType<string>()) answer.AddGap(gap);
+        var lines = await ReadLinesAsync(caller.Cores, incident, answer, cancel);
 
-        answer.Say("The lines are a sample from the worst alarms. The tool alarm returns whole events.");
+        answer.Say("The lines are a sample from each step of the incident. The tool alarm returns whole events.");
         answer.Add("incident", Describe(info, work));
         answer.AddRows(
             "alarms", incident.Worst(AlarmsShown).Select(Describe), AlarmsShown, "These are the worst; the tool alarms lists all.",
             hasMore: incident.Alarms.Count > AlarmsShown);
+        answer.AddRows("lines", lines, ToolCall.RowsMax, "The tool alarm returns the others.");
         answer.AddRows("rules", meanings, AlarmsShown, "The tool rule shows each.");
-        answer.AddRows("lines", lines.SelectMany(one => one.Lines), ToolCall.RowsMax, "The tool alarm returns the others.");
         answer.AddRows("case_entries", entries, EntriesShown, "The console shows all.");
         return answer;
     }
@@ -99,19 +95,22 @@ internal static class IncidentTools
         }
     }
 
-    private static async Task<(IEnumerable<object> Lines, string? Gap)> ReadLinesAsync(
-        VotingClient cores, IncidentAlarm alarm, CancellationToken cancel)
+    private static async Task<List<object>> ReadLinesAsync(
+        VotingClient cores, Incident incident, ToolAnswer answer, CancellationToken cancel)
     {
-        var detail = await cores.GetAlarmAsync(alarm.Id, cancel);
-        var ends = detail.Events.Take(LinesAtEachEnd).Union(detail.Events.TakeLast(LinesAtEachEnd));
-        var isWhole = detail is { Alarm: not null, Missing.Count: 0 };
-        return (ends.Select(LineOf), isWhole ? null : $"Events of the alarm {alarm.Id} are deleted, unavailable or unconfirmed.");
-
-        object LineOf(string json)
+        var chosen = AlarmLines.Choose(incident.Alarms, AlarmsWithLines).ToList();
+        var found = await AlarmLines.ReadAsync(chosen, cores.GetAlarmAsync, cancel);
+        var rows = new List<object>();
+        foreach (var alarm in chosen)
         {
-            var fields = JsonElement.Parse(json).EnumerateObject().Where(field => LineFields.Contains(field.Name));
-            return fields.Select(field => (field.Name, (object)field.Value)).Prepend(("alarm", alarm.Id)).ToDictionary();
+            var (lines, note, hasFailed) = found[alarm];
+            rows.AddRange(lines.Select(line => new { Alarm = alarm, Event = line.Id, line.Time, line.Text }));
+            if (note is null) continue;
+            if (hasFailed) answer.AddGap($"Alarm {alarm}: {note}");
+            else answer.Warn($"Alarm {alarm}: {note}");
         }
+
+        return rows;
     }
 
     private static object Describe(IncidentInfo info, AlarmWork work) => new

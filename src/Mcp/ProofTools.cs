@@ -10,6 +10,8 @@ namespace Massif.Mcp;
 /// <summary>The tools that get and check proofs from the ledger.</summary>
 internal static class ProofTools
 {
+    private const int ProofLengthMax = 64 * 1024; // The most that a request to the console can have.
+
     public static ReadTool Prove { get; } = new(
         "proof", "Prove an event or alarm",
         "Get and verify the cryptographic proof that the cores recorded an event or raised an alarm, and when. It does not prove that "
@@ -18,7 +20,7 @@ internal static class ProofTools
 
     public static ReadTool Verify { get; } = new(
         "verify_proof", "Verify a proof", "Check a proof against the current keys of the cores, and show what it proves.",
-        [new("proof", "The whole text of the proof.") { IsRequired = true, LengthMax = ToolAnswer.BytesMax }], VerifyAsync);
+        [new("proof", "The whole text of the proof.") { IsRequired = true, LengthMax = ProofLengthMax }], VerifyAsync);
 
     private static async Task<ToolAnswer> ProveAsync(Caller caller, ToolCall call, CancellationToken cancel)
     {

@@ -12,8 +12,8 @@ namespace Massif.Mcp;
 /// </remarks>
 internal sealed class ToolAnswer
 {
-    /// <summary>The most bytes of an answer, which is about what common clients pass on to a model.</summary>
-    public const int BytesMax = 64 * 1024;
+    /// <summary>The most bytes of an answer. Some clients reject or silently cut more than about 10,000 tokens.</summary>
+    public const int BytesMax = 20 * 1024;
 
     /// <summary>The bytes after which a text is cut, so that one long line leaves room for others.</summary>
     public const int TextBytesMax = 2 * 1024;
@@ -22,7 +22,8 @@ internal sealed class ToolAnswer
     public const string Marker = "untrusted-data";
 
     // The rest is for the warnings, which rows must not push out, and for the sentences.
-    private const int DataBytesMax = 48 * 1024, WarningBytesMax = 8 * 1024, RowBytesMax = 12 * 1024;
+    private const int DataBytesMax = 14 * 1024, WarningBytesMax = 2 * 1024, RowBytesMax = 6 * 1024;
+    private const int ExcessMax = 2 * TextBytesMax; // A value can exceed its size by one name and one text.
 
     private static readonly JsonSerializerOptions JsonOptions =
         new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
@@ -59,7 +60,8 @@ internal sealed class ToolAnswer
     /// <summary>Adds a value. Add at most two, and before any rows, so that they fit.</summary>
     public void Add(string name, object value)
     {
-        var json = Write(value);
+        var room = Math.Clamp(DataBytesMax - _bytes - ExcessMax, TextBytesMax / 2, RowBytesMax);
+        var json = new UntrustedJson(ElementOf(value), room, TextBytesMax);
         _hasCutValues |= json.IsCut;
         AddMember(name, json.ToString(), json.Bytes);
     }

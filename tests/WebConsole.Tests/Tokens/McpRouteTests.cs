@@ -67,8 +67,8 @@ public sealed partial class McpRouteTests : IAsyncLifetime, IDisposable
         Assert.Equal("", (await SearchAsync("* | head 5")).Said);
         Store(_archive, "host1", 1_000);
         foreach (var limit in new object[] { 1_000_000_000, 1e300, "99999999999999999999999" })
-            await AssertCutAsync("* | table host.name", ToolCall.RowsMax, ("limit", limit));
-        await AssertCutAsync("* | head 1000000000", ToolCall.RowsDefault);
+            await AssertCutAsync("* | eval n = 1 | table n", ToolCall.RowsMax, ("limit", limit));
+        await AssertCutAsync("* | head 1000000000 | table host.name", ToolCall.RowsDefault);
         await AssertCutAsync("* | sort 1000000000 host.name | head 999999 | table host.name", ToolCall.RowsDefault);
         Assert.Contains("size limit", (await SearchAsync("*", ("limit", 1_000))).Said, StringComparison.Ordinal);
 
@@ -134,6 +134,17 @@ public sealed partial class McpRouteTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task An_incident_has_the_lines_that_the_console_shows()
+    {
+        _team.Replicas.Deliver(3, FakeReplica.Logins(0, 6, "192.0.2.1"));
+        await using var analyst = await ConnectAsync(Create("analyst", alarms: true));
+        var id = (await CallAsync(analyst, "incidents", isError: false)).Data.GetProperty("incidents")[0].GetProperty("id");
+        var lines = (await CallAsync(analyst, "incident", isError: false, ("id", $"{id}"))).Data.GetProperty("lines");
+        Assert.Equal(6, lines.GetArrayLength());
+        Assert.All(lines.EnumerateArray(), line => Assert.Equal("Failed password", $"{line.GetProperty("text")}"));
+    }
+
+    [Fact]
     public async Task A_liar_and_a_gap_are_named_and_without_cores_only_the_list_of_tools_works()
     {
         using var forged = new TestArchive();
@@ -188,7 +199,7 @@ public sealed partial class McpRouteTests : IAsyncLifetime, IDisposable
         var text = Assert.IsType<TextContentBlock>(Assert.Single(result.Content)).Text;
         var form = Form().Match(text);
         Assert.True(form.Success && result.IsError == isError, text);
-        Assert.InRange(Encoding.UTF8.GetByteCount(text), 1, ToolAnswer.BytesMax);
+        Assert.InRange(Encoding.UTF8.GetByteCount(text), 1, 20 * 1024);
         return (form.Groups["said"].Value.Trim(), JsonElement.Parse(form.Groups["data"].Value));
     }
 
