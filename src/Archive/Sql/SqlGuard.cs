@@ -56,6 +56,7 @@ internal static class SqlGuard
 
     private static void CheckPart(JsonElement part)
     {
+        // Clients compare the errors of cores, so these keep their released wording. The page links to the list.
         if (Word(part, "function_name") is { } function && !Functions.Contains(function) && !Aggregates.Contains(function))
             throw new SearchException($"{function} is not allowed here; docs/detect/search.md says which functions are");
         if (Word(part, "type") == "RECURSIVE_CTE_NODE") throw new SearchException("WITH RECURSIVE is not allowed here");
