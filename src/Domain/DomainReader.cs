@@ -267,7 +267,9 @@ internal static partial class DomainReader
         var (host, site) = (Place(item, "host", level), Place(item, "site", level));
         var cluster = Feature.Clusters.IsAt(level) ? Place(item, "cluster", level) : null;
         var warden = Section(item, "warden", Feature.Renewals, level) is { } section ? KeysAndEnd(section) : null;
-        var startWarden = Section(item, "start_warden", Feature.AttestedStarts, level) is { } keys ? KeysAndEnd(keys) : null;
+        // Below its level the key is unknown, which is the released text of a receipt.
+        var hasStartWardens = Feature.AttestedStarts.IsAt(level);
+        var startWarden = hasStartWardens && item.Map("start_warden", required: false) is { } keys ? KeysAndEnd(keys) : null;
         if (warden is not null && startWarden is not null) item.Error("start_warden", "cannot be combined with a warden");
         var (publicKey, endToEnd) = KeysAndEnd(item);
         var node = new DomainNode(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)

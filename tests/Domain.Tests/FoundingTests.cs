@@ -54,6 +54,18 @@ public sealed class FoundingTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Below_level_4_a_start_warden_is_an_unknown_key_as_in_the_releases()
+    {
+        await Joiner.JoinAsync(_tokens["edge1"], At("edge1"), offersWarden: true, _time, _ => false, default);
+        await FoundAsync();
+        var text = await File.ReadAllTextAsync(At("dom/domain.yaml"));
+        var released = text.Replace("feature_level: 4", "feature_level: 3", StringComparison.Ordinal);
+        var errors = DomainDescription.Parse(released).Errors;
+        Assert.Equal("unknown key", Assert.Single(errors).Message);
+        Assert.DoesNotContain("start_warden", errors[0].AllowedRange, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_missing_machine_is_named_and_only_its_expired_token_is_replaced()
     {
         foreach (var id in _tokens.Keys.Except(["edge1"])) Assert.Equal(JoinOutcome.Waiting, (await JoinAsync(_tokens[id], id)).Outcome);
