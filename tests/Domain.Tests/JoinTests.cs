@@ -136,6 +136,20 @@ public sealed class JoinTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public void A_request_proves_the_keys_of_its_start_warden_and_still_suits_an_inviter_that_ignores_them()
+    {
+        var (node, warden, other) = (Joiner.MakeKeys(false).Keys, Joiner.MakeKeys(false).Keys, Joiner.MakeKeys(false).Keys);
+        var request = JoinMessage.Request(Token, node with { StartWarden = warden });
+        Assert.True(request.Proves(Token));
+        Assert.False((request with { Keys = node with { StartWarden = other } }).Proves(Token));
+        Assert.False((request with { Keys = node }).Proves(Token));
+
+        var plain = JoinMessage.Request(Token, node);
+        Assert.Equal(plain.Proof, request.Proof);
+        Assert.False((plain with { Keys = request.Keys }).Proves(Token));
+    }
+
+    [Fact]
     public void Every_changed_or_missing_character_is_detected()
     {
         var text = Token.ToString();

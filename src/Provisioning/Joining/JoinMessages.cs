@@ -81,7 +81,7 @@ public sealed class JoinException(string message) : Exception(message);
 /// <summary>A message of the join protocol, with the fields of its step (docs/internals/formats.md).</summary>
 internal sealed record JoinMessage(
     byte[]? Authority = null, JoinKeys? Keys = null, byte[]? Proof = null, JoinFiles? Files = null, JoinOutcome? Outcome = null,
-    string? Error = null, string? Missing = null)
+    string? Error = null, string? Missing = null, byte[]? WardenProof = null)
 {
     /// <summary>The limit for all messages except the files.</summary>
     public const int SmallBytes = 4096;
@@ -90,6 +90,10 @@ internal sealed record JoinMessage(
     public const int LargeBytes = 32 * 1024 * 1024;
 
     private static JsonTypeInfo<JoinMessage> Json => JoinJson.Default.JoinMessage;
+
+    /// <summary>Returns the message in which a joining machine sends its keys.</summary>
+    public static JoinMessage Request(JoinToken token, JoinKeys keys) =>
+        new(Keys: keys, Proof: token.Prove(keys), WardenProof: token.ProveStartWarden(keys));
 
     /// <exception cref="IOException">The connection ended, or the message is malformed.</exception>
     public static async Task<JoinMessage> ReadAsync(Stream stream, int limit, CancellationToken cancel)
@@ -109,7 +113,9 @@ internal sealed record JoinMessage(
         }
     }
 
-    public bool Proves(JoinToken token) => Keys is not null && CryptographicOperations.FixedTimeEquals(token.Prove(Keys), Proof);
+    public bool Proves(JoinToken token) => Keys is not null
+        && CryptographicOperations.FixedTimeEquals(token.Prove(Keys), Proof)
+        && CryptographicOperations.FixedTimeEquals(token.ProveStartWarden(Keys), WardenProof);
 
     public async Task WriteAsync(Stream stream, CancellationToken cancel)
     {

@@ -62,8 +62,15 @@ public sealed record JoinToken(
     public byte[] Prove(JoinKeys keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
-        var parts = new[] { keys.Tls, keys.Agreement, keys.Signature }.Select(Convert.ToBase64String);
-        return HMACSHA256.HashData(Secret.Span, Encoding.UTF8.GetBytes(string.Join('\n', ["massif join 1", Role, Id, .. parts])));
+        return Authenticate("massif join 1", keys);
+    }
+
+    /// <summary>Returns the same proof for the keys of a start warden; null if none is offered.</summary>
+    /// <remarks>It is separate, because an inviter of 0.3.0 ignores those keys and must accept the first proof.</remarks>
+    public byte[]? ProveStartWarden(JoinKeys keys)
+    {
+        ArgumentNullException.ThrowIfNull(keys);
+        return keys.StartWarden is { } warden ? Authenticate("massif join warden 1", keys, warden) : null;
     }
 
     /// <inheritdoc />
@@ -72,5 +79,11 @@ public sealed record JoinToken(
         var fields = string.Create(CultureInfo.InvariantCulture, $"{Address} {Role} {Id} {Expires.ToUnixTimeSeconds()}");
         byte[] body = [.. Secret.Span, .. Pin.Span, .. Encoding.UTF8.GetBytes(fields)];
         return Prefix + Base64Url.EncodeToString([.. body, .. SHA256.HashData(body)[..ChecksumLength]]);
+    }
+
+    private byte[] Authenticate(string context, params JoinKeys[] owners)
+    {
+        var parts = owners.SelectMany(keys => new[] { keys.Tls, keys.Agreement, keys.Signature }).Select(Convert.ToBase64String);
+        return HMACSHA256.HashData(Secret.Span, Encoding.UTF8.GetBytes(string.Join('\n', [context, Role, Id, .. parts])));
     }
 }

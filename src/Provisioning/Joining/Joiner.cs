@@ -150,7 +150,7 @@ public static class Joiner
         using var authority = await AuthenticateAsync(stream, token, timeout.Token);
         onSending();
         timeout.CancelAfter(ChangeTimeout);
-        await new JoinMessage(Keys: record.Keys, Proof: token.Prove(record.Keys!)).WriteAsync(stream, timeout.Token);
+        await JoinMessage.Request(token, record.Keys!).WriteAsync(stream, timeout.Token);
         var response = await JoinMessage.ReadAsync(stream, JoinMessage.LargeBytes, timeout.Token);
         if (response.Missing is not null) return (null, response.Missing);
         if (response.Files is not { } files) throw new JoinException(response.Error ?? "The inviter sent no files.");
