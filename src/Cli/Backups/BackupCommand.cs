@@ -94,6 +94,13 @@ internal static class BackupCommand
         {
             return System.Text.Encoding.ASCII.GetBytes(KeyEncryption.DecryptAsync(keyFile).GetAwaiter().GetResult());
         }
+        catch (IOException cause) when (Environment.IsPrivilegedProcess)
+        {
+            throw Failure.NotDone(
+                $"Cannot decrypt {keyFile}, so no backup was made: {cause.Message.TrimEnd('.')}. " +
+                "If the machine ID has changed, the key is lost. " +
+                "Restore an earlier backup, or give the node new keys with: massif domain invite --replace");
+        }
         catch (IOException)
         {
             error.WriteLine($"WARNING: cannot decrypt {keyFile}, so this backup works only on this machine. Run the command as root.");

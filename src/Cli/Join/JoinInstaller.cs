@@ -105,9 +105,7 @@ internal sealed class JoinInstaller(JoinToken token, ITerminal terminal)
 
     private async Task<string?> EncryptAsync()
     {
-        // Until then the node may go back to a release that cannot read the encrypted keys.
-        if (DomainDescription.Load($"{Home}/domain.yaml").Domain?.Has(Feature.AttestedStarts) != true)
-            return Invariant($"the domain is below feature level {Feature.AttestedStarts.Level()}");
+        if (KeyEncryption.FindLevelBlocker(Home) is { } blocker) return blocker;
         await KeyEncryption.EncryptAsync($"{Home}/key.pem", Unit);
         return null;
     }
