@@ -18,6 +18,15 @@ internal sealed class StartWardenInstaller(string id, string nodeDirectory, stri
 
     private string DomainFile => Path.Combine(nodeDirectory, "domain.yaml");
 
+    // The minus signs ignore failures, but not systemd's time limit, so the warden gets a shorter one. A warden that fails
+    // before it does anything must not leave the node the ID of the previous start.
+    private string NodeSettings => $"""
+        ExecStartPre=-+/bin/rm -f {StartWarden.VariablesOf(id)}
+        ExecStartPre=-+/usr/bin/timeout --signal=KILL 60 /usr/bin/massif warden verify {id}
+        TimeoutStartSec=90
+        EnvironmentFile=-{StartWarden.VariablesOf(id)}
+        """;
+
     /// <summary>Returns why a start warden would reject every start on this machine; null if it would not.</summary>
     public static string? FindBlocker() =>
         LaunchEnvironment.Current.FindPreloads().Concat(ReleaseVerifier.VerifyInstalled(ReleaseSigner.RunningDirectory).Errors)
@@ -71,9 +80,7 @@ internal sealed class StartWardenInstaller(string id, string nodeDirectory, stri
         AtomicFile.Write(Path.Combine(Home, "domain.yaml"), await File.ReadAllTextAsync(DomainFile));
         AtomicFile.Write(key, await File.ReadAllTextAsync(OfferedKey), isPrivate: true);
         if (encrypts) await KeyEncryption.EncryptAsync(key, StartWarden.UnitOf(id));
-        // With the minus signs, no failure of the warden keeps the node from starting.
-        await UnitInstaller.AddSettingsAsync(
-            unit, "start-warden", $"ExecStartPre=-+/usr/bin/massif warden verify {id}\nEnvironmentFile=-{StartWarden.VariablesOf(id)}");
+        await UnitInstaller.AddSettingsAsync(unit, "start-warden", NodeSettings);
         await UnitInstaller.RunAsync("sync", "--file-system", Home);
     }
 }
