@@ -9,7 +9,7 @@ using Massif.Provisioning;
 namespace Massif.Admin;
 
 /// <summary>Makes a second machine for an edge.</summary>
-/// <remarks>Both have the identity of the edge, so the domain stays in its epoch.</remarks>
+/// <remarks>Both have the identity of the edge, so the domain stays in its epoch, unless a start warden must go.</remarks>
 internal static class PartnerChange
 {
     /// <summary>Makes the directory of the second machine.</summary>
@@ -17,19 +17,18 @@ internal static class PartnerChange
     /// <param name="ids">The id of the edge.</param>
     /// <param name="addresses">Where the two machines are for each other: <c>1=HOST</c> and <c>2=HOST</c>, or with a port.</param>
     /// <param name="requested">The ports that the user has chosen.</param>
-    public static ChangeResult Add(
-        DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
+    /// <param name="yes">Whether to remove a start warden without asking.</param>
+    /// <param name="cancel">Ends the waiting for that removal.</param>
+    public static async Task<ChangeResult> AddAsync(
+        DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null,
+        bool yes = false, CancellationToken cancel = default)
     {
         if (ids is not [var id])
             throw Failure.Invalid("Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
         if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) throw Failure.Invalid($"{id} is not an edge of this domain.");
         if (session.Domain.Find(id)!.Warden is not null) throw Failure.Invalid($"{id} has a warden, which supervises only one machine.");
-        if (session.Domain.Find(id)!.StartWarden is not null)
-            throw Failure.Invalid(
-                $"{id} has a start warden, which attests only one machine. Run first: massif domain remove {id} --warden");
         var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
-        if (!File.Exists(Path.Combine(first, "node.yaml")))
-            throw Failure.Invalid($"{first} is missing: this command works in the directory that massif init created.");
+        RequireKeys(session, id, first);
         if (Directory.Exists(second))
             throw Failure.Invalid($"{second} already exists. If its machine was lost, copy it to the new one.");
         // The ports of an earlier pair of this edge are free again.
@@ -43,9 +42,18 @@ internal static class PartnerChange
 
         var (certificate, key, pin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
         var (otherCertificate, otherKey, otherPin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
-        session.StopIfDryRun($"run {id} at {one} and {two}, and create {second}");
+        var hasStartWarden = session.Domain.Find(id)!.StartWarden is not null;
+        var removal = hasStartWarden ? "remove the start warden, " : "";
+        session.StopIfDryRun($"{removal}run {id} at {one} and {two}, and create {second}");
+        if (hasStartWarden)
+        {
+            session.Say($"{id} loses its start warden, for which each start of the second machine would be a bypass.");
+            await WardenChange.RemoveAsync(session, id, yes, cancel);
+        }
+
         CopyWithoutData(first, second);
         File.Delete(Path.Combine(second, MemberList.FileName)); // The members belong to machine 1.
+        File.Delete(Path.Combine(second, RestoreMark.FileName)); // Machine 2 has no past that it could have forgotten.
         OwnerOnly.CreateDirectory(Path.Combine(second, "data")); // The systemd unit does not start without it.
         var others = MoveListeners(second, one, two);
         Write(second, new(2, two, new(id, one, pin), IsAwaited: true), id, otherCertificate, otherKey);
@@ -63,6 +71,22 @@ internal static class PartnerChange
     public static bool Exists(DomainSession session, string id) =>
         Directory.Exists(Path.Combine(session.Home, "partners", id))
         || File.Exists(Path.Combine(session.Home, "nodes", id, PairOptions.FileName));
+
+    // The second machine needs the keys of the first, in a form that it can read.
+    private static void RequireKeys(DomainSession session, string id, string home)
+    {
+        var hasFiles = File.Exists(Path.Combine(home, "node.yaml"));
+        var hasJoined = Directory.Exists(Path.Combine(session.Home, DomainDirectory.Joined, id));
+        if (hasFiles ? HostCredential.Replaces(Path.Combine(home, "key.pem")) : hasJoined)
+        {
+            throw Failure.Invalid(
+                $"Only the machine of {id} has its keys. Run massif backup --no-spool there as root. Then run here" +
+                $"{(hasFiles ? ", after moving the present directory away" : "")}: massif restore FILE {home}");
+        }
+
+        if (!hasFiles)
+            throw Failure.Invalid($"{home} is missing: this command works in the directory that massif init created.");
+    }
 
     private static HostPort? Find(string[] addresses, string machine, PortPlan ports)
     {

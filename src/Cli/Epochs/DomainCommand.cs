@@ -172,7 +172,8 @@ internal static class DomainCommand
             }
 
             if (parse.GetValue(role) == "warden") return await WardenChange.AddAsync(session, names, parse.GetValue(yes), cancel);
-            if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);
+            if (parse.GetValue(role) == "partner")
+                return await PartnerChange.AddAsync(session, names, hosts, requested, parse.GetValue(yes), cancel);
             if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
             return await Membership.AddAsync(

@@ -110,7 +110,8 @@ public sealed class MemberChangeTests : IDisposable
     {
         await InitAsync();
         Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"])));
-        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(Session(), ["edge1"], ["1=10.0.0.1", "2=10.0.0.2"])));
+        string[] machines = ["1=10.0.0.1", "2=10.0.0.2"];
+        Assert.Equal(0, await Operation.RunAsync(_output, () => PartnerChange.AddAsync(Session(), ["edge1"], machines)));
         Assert.True(File.Exists(Path.Combine(Home, "nodes", "edge1", MemberList.FileName)));
         Assert.False(File.Exists(Path.Combine(Home, "partners", "edge1", MemberList.FileName)));
     }

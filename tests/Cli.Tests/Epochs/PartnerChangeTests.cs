@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Cli.Tests;
 
@@ -28,7 +29,7 @@ public sealed class PartnerChangeTests : IDisposable
         await InitAsync();
         var own = await File.ReadAllTextAsync(Path.Combine(First, "node.yaml"));
         Assert.Contains("\"10.0.0.1:", own, StringComparison.Ordinal);
-        Assert.Equal(0, Add("edge1", "1=10.0.0.1", "2=10.0.0.2"));
+        Assert.Equal(0, await AddAsync("edge1", "1=10.0.0.1", "2=10.0.0.2"));
         Assert.Equal(own.Replace("\"10.0.0.1:", "\"10.0.0.2:", StringComparison.Ordinal), await ReadSecondAsync());
         Assert.Equal(own, await File.ReadAllTextAsync(Path.Combine(First, "node.yaml")));
         Assert.Empty(Directory.GetFileSystemEntries(Path.Combine(Second, "data"))); // The systemd unit needs this directory.
@@ -39,15 +40,31 @@ public sealed class PartnerChangeTests : IDisposable
     public async Task An_address_that_the_second_machine_may_not_have_is_named()
     {
         await InitAsync();
-        Assert.Equal(0, Add("edge1", "1=192.168.7.1", "2=192.168.7.2"));
+        Assert.Equal(0, await AddAsync("edge1", "1=192.168.7.1", "2=192.168.7.2"));
         Assert.Contains("listens on 10.0.0.1, which 192.168.7.2 may not have", _output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_edge_that_has_joined_gets_a_partner_from_its_backup()
+    {
+        await InitAsync();
+        var backup = _directory["edge1.tgz"];
+        Assert.Equal(0, (await InProcess.RunAsync("backup", "-c", Path.Combine(First, "node.yaml"), "--no-spool", backup)).Code);
+        var joined = Directory.CreateDirectory(Path.Combine(Home, DomainDirectory.Joined));
+        Directory.Move(First, Path.Combine(joined.FullName, "edge1"));
+        Assert.Equal(2, await AddAsync("edge1", "1=10.0.0.1", "2=10.0.0.2"));
+        Assert.Contains($"massif restore FILE {First}", _output.ToString(), StringComparison.Ordinal);
+
+        Assert.Equal(0, (await InProcess.RunAsync("restore", backup, First)).Code);
+        Assert.Equal(0, await AddAsync("edge1", "1=10.0.0.1", "2=10.0.0.2"));
+        Assert.Null(RestoreMark.Read(Path.Combine(Second, "node.yaml")));
     }
 
     [Fact]
     public async Task Only_an_edge_has_a_partner()
     {
         await InitAsync();
-        Assert.Equal(2, Add("edge9", "1=10.0.0.1", "2=10.0.0.2"));
+        Assert.Equal(2, await AddAsync("edge9", "1=10.0.0.1", "2=10.0.0.2"));
         Assert.Equal("edge9 is not an edge of this domain.\n", _output.ToString());
     }
 
@@ -55,7 +72,7 @@ public sealed class PartnerChangeTests : IDisposable
     public async Task The_files_of_the_pair_can_be_checked_and_are_in_a_backup()
     {
         await InitAsync();
-        Assert.Equal(0, Add("edge1", "1=10.0.0.1", "2=10.0.0.2"));
+        Assert.Equal(0, await AddAsync("edge1", "1=10.0.0.1", "2=10.0.0.2"));
         var copy = Path.Combine(First, "data", "pair_spool_bulk_0000000000000001-0000000000000001.log");
         await File.WriteAllTextAsync(copy, "batches");
         var backup = _directory["edge1.tgz"];
@@ -112,9 +129,10 @@ public sealed class PartnerChangeTests : IDisposable
         return parse;
     }
 
-    private int Add(string edge, params string[] addresses)
+    private Task<int> AddAsync(string edge, params string[] addresses)
     {
         var parse = Parse();
-        return Operation.Run(_output, () => PartnerChange.Add(OperatorAccess.OpenSession(parse, Home)!, [edge], addresses));
+        return Operation.RunAsync(
+            _output, () => PartnerChange.AddAsync(OperatorAccess.OpenSession(parse, Home)!, [edge], addresses));
     }
 }

@@ -65,9 +65,9 @@ public sealed class PortTests : IDisposable
         var (session, parse) = await InitAsync("--edges 2");
         string[] machines = ["1=127.0.0.1", "2=127.0.0.2"];
         var chosen = new Dictionary<PortKind, int> { [PortKind.Pair] = 9960 };
-        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(session, ["edge1"], machines, chosen)));
-        Assert.Equal(2, Operation.Run(_output, () => PartnerChange.Add(session, ["edge2"], machines, chosen)));
-        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(session, ["edge2"], machines)));
+        Assert.Equal(0, await Operation.RunAsync(_output, () => PartnerChange.AddAsync(session, ["edge1"], machines, chosen)));
+        Assert.Equal(2, await Operation.RunAsync(_output, () => PartnerChange.AddAsync(session, ["edge2"], machines, chosen)));
+        Assert.Equal(0, await Operation.RunAsync(_output, () => PartnerChange.AddAsync(session, ["edge2"], machines)));
         Assert.Equal([9960, 9960, 9961, 9961], PortsOf(session, PortKind.Pair));
     }
 
