@@ -19,7 +19,8 @@ internal static class StartWardenCommands
     /// <summary>Creates <c>massif warden attest</c>.</summary>
     public static Command CreateAttest() => Create(
         "attest",
-        "Record the latest result of a start warden in the ledger, and retry until it is there. The unit massif-attest@ runs this.",
+        "Record the latest result of a start warden in the ledger, and again after a restore. " +
+        "The unit massif-attest@ runs this.",
         async (warden, cancel) =>
         {
             await warden.AttestAsync(cancel);

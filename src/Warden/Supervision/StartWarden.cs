@@ -22,51 +22,65 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
     // The cores wait two minutes for the announcement of a start.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
+    // Only a directory is listed that often. After a restore, the node is not watched until the warden has noticed.
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
     private readonly WardenLog _log = new(logger);
 
-    private string NodeHome => $"/etc/massif/nodes/{id}";
+    /// <summary>Gets the directory of its node.</summary>
+    public string NodeHome { get; init; } = $"/etc/massif/nodes/{id}";
+
+    /// <summary>Gets the program that it verifies.</summary>
+    public string Installation { get; init; } = ReleaseSigner.RunningDirectory;
+
+    /// <summary>Gets the file from which the node's unit gets the ID of its start.</summary>
+    public string VariablesFile { get; init; } = VariablesOf(id);
+
+    /// <summary>Gets what applies a verb of <c>systemctl</c> to the unit that posts the attestations.</summary>
+    public Func<string, Task> ControlUnit { get; init; } =
+        verb => Subprocess.CallAsync(new("systemctl", [verb, "--no-block", UnitOf(id)]));
 
     private string Data => Path.Combine(home, "data");
+
+    private DescriptionFiles NodeDescriptions => new(Path.Combine(NodeHome, "data"));
 
     private string RemovedFile => Path.Combine(Data, "removed");
 
     // In memory, so that it needs no space on the node's disk, and never describes a start before the last boot.
-    private string ResultFile => $"/run/massif-start-{id}.json";
+    private string ResultFile => Path.ChangeExtension(VariablesFile, "json");
 
     /// <summary>Returns the unit that posts the attestations of a node.</summary>
     public static string UnitOf(string id) => $"massif-attest@{id}";
 
-    /// <summary>Returns the file from which the node's unit gets the ID of its start.</summary>
+    /// <summary>Returns the <see cref="VariablesFile"/> of a node.</summary>
     public static string VariablesOf(string id) => $"/run/massif-start-{id}.env";
 
     /// <summary>Returns whether the installation is intact, and has the result attested in the background.</summary>
     /// <exception cref="IOException">The result cannot be passed on.</exception>
     public async Task<bool> VerifyAsync()
     {
-        File.Delete(VariablesOf(id));
+        File.Delete(VariablesFile);
         if (!Directory.Exists(home) || File.Exists(RemovedFile)) return true;
-        // The cores refuse a warden that was removed, so it learns of that from its node.
-        var (ofNode, _) = NodeConfig.LoadDomain(Path.Combine(NodeHome, "domain.yaml"), new(Path.Combine(NodeHome, "data")));
-        if (ofNode is not null && ofNode.Find(id)?.StartWarden is null)
+        if (IsRemovedForNode())
         {
             Retire();
-            await Subprocess.CallAsync(new("systemctl", ["stop", "--no-block", UnitOf(id)]));
+            await ControlUnit("stop");
             return true;
         }
 
-        var (list, differences) = ReleaseVerifier.VerifyInstalled(ReleaseSigner.RunningDirectory);
+        var (list, differences) = ReleaseVerifier.VerifyInstalled(Installation);
         List<string> errors = [.. differences, .. LaunchEnvironment.Current.FindPreloads()];
         var result = list is not null && errors.Count == 0
             ? new Attestation(0, new(list.Version, list.Serial, list.Digest, NoSigner, ConfigurationDigest()), null, null)
             : LaunchReport.Rejected(["the node runs anyway", .. errors], 0, null);
         if (errors.Count > 0) _log.Error("start_rejected", $"{id} starts without attestation: {string.Join("; ", errors)}");
-        else AtomicFile.Write(VariablesOf(id), $"{StartIds.Variable}={new StartLog(Data, _log).Draw()}\n", isPrivate: true);
+        else AtomicFile.Write(VariablesFile, $"{StartIds.Variable}={new StartLog(Data, _log).Draw()}\n", isPrivate: true);
         AtomicFile.Write(ResultFile, ApiJson.Write(result), isPrivate: true);
-        await Subprocess.CallAsync(new("systemctl", ["restart", "--no-block", UnitOf(id)]));
+        await ControlUnit("restart");
         return errors.Count == 0;
     }
 
-    /// <summary>Posts the latest result. Returns once it is in the ledger, or the domain no longer lists this warden.</summary>
+    /// <summary>Posts the latest result, again in each epoch because a restore can lose it. Returns once it is removed.</summary>
     /// <exception cref="IOException">Its files cannot be read.</exception>
     public async Task AttestAsync(CancellationToken cancel)
     {
@@ -79,30 +93,50 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
         using var own = CertificateForm.SelfSigned(keys.Tls, known.Name, DomainTrust.WardenRole, id, TimeProvider.System.GetUtcNow());
         using var certificate = own.CopyWithPrivateKey(keys.Tls);
         var follower = new DomainFollower(known, certificate) { Remember = Store };
-        var starts = new StartLog(Data, _log).Recent;
-        for (var failures = 1; ; failures++)
+        for (var failures = 0; ; await Task.Delay(failures == 0 ? PollInterval : Pause, cancel))
         {
             await follower.CatchUpAsync(cancel);
-            if (follower.Current.Find(id) is not { } node || node.StartWarden?.EndToEndKeys != keys.Public)
+            var domain = follower.Current;
+            if (domain.Find(id)?.StartWarden?.EndToEndKeys != keys.Public || IsRemovedForNode())
             {
                 Retire();
                 return;
             }
 
-            using var client = follower.Connect();
-            var poster = new Poster(client, follower.Current, Claim.NameOfWarden(id), keys.Signature);
-            var rejection = (starts.Count > 0 ? await AttestClient.AnnounceAsync(poster, starts, cancel) : null)
-                ?? await AttestClient.PostAsync(poster, result with { KeyEpoch = node.Since }, cancel);
-            if (rejection is null) return;
-            if (failures % FailuresPerWarning == 0)
+            var rejection = await PostAsync(follower, domain, keys, result, cancel);
+            failures = rejection is null ? 0 : failures + 1;
+            if (rejection is null) await WaitForLaterEpochAsync(domain.Epoch, cancel);
+            else if (failures % FailuresPerWarning == 0)
                 _log.Warn("not_attested", $"the start of {id} is not in the ledger yet: {rejection.Message}");
-            await Task.Delay(Pause, cancel);
         }
 
         void Store(IReadOnlyList<ChainStep> steps)
         {
             foreach (var step in steps) descriptions.Store(step.Text);
         }
+    }
+
+    private async Task<Rejection?> PostAsync(
+        DomainFollower follower, DomainDescription domain, NodeKeys keys, Attestation result, CancellationToken cancel)
+    {
+        using var client = follower.Connect();
+        var poster = new Poster(client, domain, Claim.NameOfWarden(id), keys.Signature);
+        var starts = new StartLog(Data, _log).Recent;
+        if (starts.Count > 0 && await AttestClient.AnnounceAsync(poster, starts, cancel) is { } rejection) return rejection;
+        return await AttestClient.PostAsync(poster, result with { KeyEpoch = domain.Find(id)!.Since }, cancel);
+    }
+
+    // It watches the node's files, so that idle wardens cause no requests to the cores.
+    private async Task WaitForLaterEpochAsync(uint epoch, CancellationToken cancel)
+    {
+        while (DescriptionFiles.EpochOf(NodeDescriptions.Newest() ?? "") <= epoch) await Task.Delay(PollInterval, cancel);
+    }
+
+    // The cores refuse a warden that was removed, so it learns of that from its node.
+    private bool IsRemovedForNode()
+    {
+        var (ofNode, _) = NodeConfig.LoadDomain(Path.Combine(NodeHome, "domain.yaml"), NodeDescriptions);
+        return ofNode is not null && ofNode.Find(id)?.StartWarden is null;
     }
 
     private void Retire()
