@@ -6,12 +6,12 @@ namespace Massif.Packaging.Tests;
 public sealed class JoinDefaultsTests(Packages packages)
 {
     private const string Edge = "/etc/massif/nodes/edge1", Attestations = "massif ledger ls --kind attest";
+    private const string Bypasses = "massif alarm ls | grep massif-warden-bypassed | grep -oE '=[a-z]+[0-9]'";
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
     public async Task The_defaults_protect_a_node_and_never_stop_it()
     {
         await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());
-        await machine.TryAsync("dpkg -i massif_*.deb; echo 'export MASSIF_DOMAIN=/root/massif' >>/root/.profile");
         await FoundAsync(machine);
         await machine.UntilAsync($"{Attestations} | grep 'core1: started' && {Attestations} | grep 'edge1: started'");
         await machine.RunAsync("""
@@ -31,6 +31,8 @@ public sealed class JoinDefaultsTests(Packages packages)
         await machine.RunAsync("touch /usr/libexec/massif/foreign.dll; systemctl restart massif-edge@edge1");
         await machine.UntilAsync($"{Attestations} | grep 'edge1: start rejected.*foreign.dll'");
         await machine.RunAsync("massif domain remove edge1 --warden --yes");
+        // The sandbox of massif-attest@ lets it see the node's new description.
+        await machine.UntilAsync("test -f /etc/massif/start-wardens/edge1/data/removed");
         await SendAsync(machine, "without-attestation");
 
         await machine.RunAsync($"""
@@ -42,7 +44,7 @@ public sealed class JoinDefaultsTests(Packages packages)
             massif restore /root/edge1.tgz {Edge} && chown -R massif:massif {Edge}
             systemctl start massif-edge@edge1
             """);
-        await machine.RunAsync("test -f /etc/massif/start-wardens/edge1/data/removed");
+        await machine.RunAsync("test ! -e /run/massif-start-edge1.env");
         await SendAsync(machine, "after-the-restore");
 
         await machine.RunAsync($"cp -p /root/original/key.pem* {Edge}");
@@ -52,11 +54,60 @@ public sealed class JoinDefaultsTests(Packages packages)
         Assert.Equal("", await machine.CrashesAsync());
     }
 
-    private static async Task FoundAsync(DebianMachine machine)
+    [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    public async Task A_start_without_the_warden_or_with_a_hanging_one_raises_an_alarm_and_a_restart_raises_none()
     {
+        await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());
+        await FoundAsync(machine, "--edges 3 --address edge2=127.0.0.1 --address edge3=127.0.0.1");
+        await machine.UntilAsync("massif release require | grep '^Watched: core1, edge1, edge2, edge3'");
+
+        // This comes first, so that a false alarm would precede the true ones.
+        await machine.RunAsync("""
+            before=$(cat /run/massif-start-edge1.env)
+            systemctl restart massif-edge@edge1
+            test "$(cat /run/massif-start-edge1.env)" != "$before"
+            """);
+        await SendAsync(machine, "after-the-restart");
+
+        await machine.RunAsync("""
+            rm /etc/systemd/system/massif-edge@edge2.service.d/start-warden.conf
+            systemctl daemon-reload
+            systemctl restart massif-edge@edge2
+            """);
+
+        // The warden waits forever for a writer of this pipe.
+        await machine.RunAsync("""
+            starts=/etc/massif/start-wardens/edge3/data/starts
+            rm $starts
+            mkfifo $starts
+            systemctl restart massif-edge@edge3
+            systemctl is-active massif-edge@edge3
+            """);
+
+        await machine.UntilAsync($"{Bypasses} | grep edge2");
+        await machine.UntilAsync($"{Bypasses} | grep edge3");
+        Assert.DoesNotContain("edge1", await machine.RunAsync(Bypasses), StringComparison.Ordinal);
+        Assert.Equal("", await machine.CrashesAsync());
+    }
+
+    [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    public async Task At_a_released_feature_level_the_keys_stay_plain_and_no_warden_is_added()
+    {
+        await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());
+        await FoundAsync(machine, "--feature-level 3");
+        await machine.RunAsync($"""
+            grep -c 'PRIVATE KEY' {Edge}/key.pem
+            test -z "$(find /etc/massif -name '*.cred' -o -name 'start-warden*')"
+            test ! -e /etc/systemd/system/massif-edge@edge1.service.d
+            """);
+    }
+
+    private static async Task FoundAsync(DebianMachine machine, string options = "")
+    {
+        await machine.TryAsync("dpkg -i massif_*.deb; echo 'export MASSIF_DOMAIN=/root/massif' >>/root/.profile");
         var init = machine.TryAsync(
             "massif init /root/massif --tokens --listen 127.0.0.1 --replicas 1 --relays 0 --gateways 0 --address core1=127.0.0.1 "
-            + "--address edge1=127.0.0.1 --address console1=127.0.0.1 &>/root/printed",
+            + $"--address edge1=127.0.0.1 --address console1=127.0.0.1 {options} &>/root/printed",
             3 * Wait.Hang);
         await machine.UntilAsync("grep Waiting /root/printed");
         await machine.RunAsync("""bash -ec "$(grep '^massif join' /root/printed)" """);
