@@ -149,6 +149,9 @@ public sealed record DomainNode(
     /// <summary>Gets the keys of the warden or start warden that attests its starts; null if it has neither.</summary>
     public WardenKeys? Attester => Warden ?? StartWarden;
 
+    /// <summary>Gets the TLS key of the <see cref="Attester"/> in base64, which identifies it in the stored state.</summary>
+    public string? AttesterId => Attester is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
+
     /// <summary>Gets the tenant that owns it, whose commands it gets and whose events it sends by default.</summary>
     public string Tenant { get; init; } = DomainTenant.DefaultName;
 

@@ -31,7 +31,7 @@
 - name: An attestation outlives its warden (AT5)
   patches:
     - file: src/Replicated/Attestations/AgreedAttestations.cs
-      find: ' && WardenOf(node) == account.Warden'
+      find: ' && node.AttesterId == account.Warden'
       replace: ''
   test: AttestationTests.A_replaced_warden_leaves_nothing_behind
 
@@ -90,3 +90,10 @@
       find: 'StartWardenTopics.Contains(topic)'
       replace: 'StartWardenTopics.Length > 0'
   test: AgreedStartsTests.A_start_warden_can_post_only_about_starts
+
+- name: A released feature level knows start wardens
+  patches:
+    - file: src/Domain/DomainReader.cs
+      find: 'hasStartWardens = Feature.AttestedStarts.IsAt(level)'
+      replace: 'hasStartWardens = level > 0'
+  test: FoundingTests.Below_level_4_a_start_warden_is_an_unknown_key_as_in_the_releases

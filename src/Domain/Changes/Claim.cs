@@ -75,8 +75,9 @@ public static class Claim
             return new(RejectionCodes.Malformed, "a claim has exactly one signature, and at most 128 KiB");
         if (claim.Epoch != domain.Epoch)
             return new(RejectionCodes.WrongEpoch, Invariant($"it is for epoch {claim.Epoch}, and the domain is in epoch {domain.Epoch}"));
-        var warden = Post.Read(claim, domain) is { IsFromWarden: true } post ? post.Node.Attester : null;
-        var gateway = Post.Read(claim, domain) is { IsFromGateway: true } delivery ? delivery.Node : null;
+        var post = Post.Read(claim, domain);
+        var warden = post is { IsFromWarden: true } ? post.Node.Attester : null;
+        var gateway = post is { IsFromGateway: true } ? post.Node : null;
         return (warden?.EndToEndKeys.Signature ?? gateway?.EndToEndKeys.Signature ?? KeyOf(claim.Operator, domain)) is { } key
             && SignatureAlgorithm.Ed25519.Verify(key, MessageOf(claim, domain), claim.Signature.Span)
                 ? null

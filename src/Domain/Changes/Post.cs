@@ -22,9 +22,6 @@ public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, stri
     /// <summary>Gets the tenant whose application it addresses. On the wire, that precedes the topic, as in <c>acme/schedule</c>.</summary>
     public string Tenant { get; init; } = DomainTenant.DefaultName;
 
-    /// <summary>Gets whether it is from the custodian of a core's key shares: the core's warden, or the core if it has none.</summary>
-    public bool IsFromCustodian => Node.Role == NodeRole.Core && IsFromWarden == Node.Warden is not null;
-
     /// <summary>Returns the post in a verified claim; null if the claim is not one.</summary>
     public static Post? Read(SignedText claim, DomainDescription domain) =>
         claim.Kind == Kind && claim.Operator.Split('/') is [("core" or "warden" or "gateway") and var role, var id]

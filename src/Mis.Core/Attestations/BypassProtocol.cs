@@ -25,7 +25,7 @@ internal sealed class BypassProtocol : IProtocol
         foreach (var node in ended?._domain.Nodes ?? [])
         {
             _watch.OnLinkDown(node.Index.Value);
-            if (AgreedStarts.WardenOf(node) != AgreedStarts.WardenOf(domain[node.Index])) _watch.Forget(node.Index.Value);
+            if (node.AttesterId != domain[node.Index].AttesterId) _watch.Forget(node.Index.Value);
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class BypassProtocol : IProtocol
     private void Evaluate(TotalOrder core, Instant now) =>
         core.SetStatements(_watch.Evaluate(now, core.Agreed.Height, StandingOf, () => core.RequestCut(now)), now, Name);
 
-    private bool HasWarden(NodeIndex node) => node.Value < _domain.Nodes.Count && AgreedStarts.WardenOf(_domain[node]) is not null;
+    private bool HasWarden(NodeIndex node) => node.Value < _domain.Nodes.Count && _domain[node].Attester is not null;
 
     private StartStanding? StandingOf(ushort node) => _starts.StandingOf(_domain.Nodes[node], _order.Core.Agreed.Time);
 }

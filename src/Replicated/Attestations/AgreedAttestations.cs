@@ -36,7 +36,7 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
 
     // AT5
     private IEnumerable<Account> Warded => _state.Accounts.Where(
-        account => domain.Find(account.Latest.Node) is { Role: not NodeRole.Retired } node && WardenOf(node) == account.Warden);
+        account => domain.Find(account.Latest.Node) is { Role: not NodeRole.Retired } node && node.AttesterId == account.Warden);
 
     /// <inheritdoc />
     public Rejection? Check(Post post, long time)
@@ -53,7 +53,7 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
     {
         var (attestation, before) = (Attestation.Read(post.Body)!, AccountOf(post));
         var latest = new NodeAttestation(post.Node.Id, DateTimeOffset.UnixEpoch.AddTicks(time / 100), attestation);
-        var account = new Account(latest, WardenOf(post.Node)!, Math.Max(before?.FullAt ?? 0, time) + Cost);
+        var account = new Account(latest, post.Node.AttesterId!, Math.Max(before?.FullAt ?? 0, time) + Cost);
         _state = new(_state.Revision + 1, [.. Warded.Where(other => other != before), account]);
         string[] outcome = attestation.Started is { } start ? ["started", start.Version, start.Release] : ["rejected"];
         ledger.Add(LeafKind.Attest, [post.Node.Id, .. outcome], Json.ToBytes(attestation));
@@ -72,8 +72,6 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
     /// <inheritdoc />
     protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
         _state = state.IsEmpty ? new(0, []) : json.Read<State>(state);
-
-    private static string? WardenOf(DomainNode node) => node.Attester is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
 
     private Account? AccountOf(Post post) => Warded.FirstOrDefault(account => account.Latest.Node == post.Node.Id);
 

@@ -33,9 +33,6 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     // A restore or a recovery can have dropped announcements.
     private bool IsRolledBack => domain.RestartState is not null && _state.Epoch != domain.Epoch;
 
-    /// <summary>Returns the key that identifies a node's warden; null if it has none.</summary>
-    public static string? WardenOf(DomainNode node) => node?.Attester is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
-
     /// <summary>Returns the state of a node at an agreed time; null if it is not watched, or it is too early for another alarm.</summary>
     public StartStanding? StandingOf(DomainNode node, long time)
     {
@@ -51,7 +48,7 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     {
         if (_state.Epoch == domain.Epoch) return;
         var accounts = new SortedDictionary<string, Account>(StringComparer.Ordinal);
-        foreach (var node in domain.Members.Where(node => WardenOf(node) is not null))
+        foreach (var node in domain.Members.Where(node => node.AttesterId is not null))
         {
             var account = IsRolledBack ? NewAccount(node) with { Ids = null } : AccountOf(node); // AT12
             if (account is not null) accounts.Add(node.Id, account);
@@ -103,16 +100,16 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
         _state.Accounts = new(_state.Accounts, StringComparer.Ordinal);
     }
 
-    private static Account NewAccount(DomainNode node) => new(WardenOf(node)!, Ids: "", Revision: 0, Alarms: 0, QuietUntil: 0);
+    private static Account NewAccount(DomainNode node) => new(node.AttesterId!, Ids: "", Revision: 0, Alarms: 0, QuietUntil: 0);
 
     // AT7. A start warden may be registered without being installed, so it counts only once it has announced a start.
     private bool IsWatched(DomainNode node, Account? account) =>
-        WardenOf(node) is not null && !IsRolledBack && account is not { Ids: null }
+        node.AttesterId is not null && !IsRolledBack && account is not { Ids: null }
         && (node.Warden is not null || account?.Ids?.Length > 0)
         && (domain.RequiresAttestation ?? account?.Ids?.Length > 0);
 
     private Account? AccountOf(DomainNode node) =>
-        _state.Accounts.TryGetValue(node.Id, out var account) && account.Warden == WardenOf(node) ? account : null;
+        _state.Accounts.TryGetValue(node.Id, out var account) && account.Warden == node.AttesterId ? account : null;
 
     private void Store(DomainNode node, Account account)
     {

@@ -27,8 +27,8 @@ public sealed class PostBoardTests : IDisposable
         Assert.Null(Claim.Verify(Sign(Warden, 1), DomainIn(1)));
         Assert.NotNull(Claim.Verify(Claim.SignPost(DomainIn(1), Warden, _core, Start, "test", "x"), DomainIn(1)));
         Assert.NotNull(Claim.Verify(Sign(Core, 1) with { Kind = Claim.Kind }, DomainIn(1)));
-        Assert.True(Post.Read(Sign(Warden, 1), DomainIn(1))!.IsFromCustodian);
-        Assert.False(Post.Read(Sign(Core, 1), DomainIn(1))!.IsFromCustodian);
+        Assert.True(Post.Read(Sign(Warden, 1), DomainIn(1))!.IsFromWarden);
+        Assert.False(Post.Read(Sign(Core, 1), DomainIn(1))!.IsFromWarden);
     }
 
     [Fact]
