@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Outputs.Notifications.Mail;
 using Massif.Telemetry;
@@ -6,41 +8,73 @@ using Microsoft.Extensions.Logging;
 namespace Massif.Outputs.Reports;
 
 /// <summary>Sends the reports that are due: first the email, then a note on disk, then a post to the cores.</summary>
-/// <remarks>Only a crash between the first two steps repeats an email, which then has the same Message-ID.</remarks>
+/// <remarks>Only a lost confirmation, or a crash before the note, repeats an email, which then has the same Message-ID.</remarks>
 internal sealed partial class ReportSender(
     string directory, Func<DueReport, MailOutput?> findOutput, Counters counters, TimeProvider time, ILogger logger)
 {
+    // Each is in memory several times. A tenant has at most one of them, and queues again for its next report.
+    private const int MaxAtOnce = 8;
+
     // Cores that are busy or behind usually recover within these attempts. After them, the report is sent and says what it lacks.
     private const int AttemptsForComplete = 6;
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(5), LongestPause = TimeSpan.FromMinutes(10);
 
-    // A query must not hold up the other reports for longer.
+    // A query must not hold up the other reports of its tenant for longer.
     private static readonly TimeSpan RenderTimeout = TimeSpan.FromMinutes(30);
 
     private readonly Counters.Counter _sent = counters.Of("massif_reports_sent_total");
     private readonly Counters.Counter _failing = counters.Of("massif_reports_failing");
     private readonly Counters.Counter _expired = counters.Of("massif_reports_dropped_total{reason=\"backlog\"}");
     private readonly Counters.Counter _rejected = counters.Of("massif_reports_dropped_total{reason=\"rejected\"}");
-    private readonly Dictionary<string, Retry> _retries = new(StringComparer.Ordinal); // By ID, only of reports that are due.
+    private readonly ConcurrentDictionary<string, Retry> _retries = new(StringComparer.Ordinal); // By ID, of due reports.
+    private readonly HashSet<string> _busyTenants = new(StringComparer.Ordinal);
+    private readonly Channel<DueReport> _turns = Channel.CreateBounded<DueReport>(MaxAtOnce); // Writers wait in order.
+    private readonly SentReports _deliveries = new(directory);
+    private readonly Lock _gate = new(); // For the busy tenants and the counters.
 
-    private SentReports Finished => field ??= new(directory);
-
-    /// <summary>Makes one attempt for each report that is not waiting for a retry. Calls must not overlap.</summary>
-    public async Task SendAsync(IReportSource source, IReadOnlyList<DueReport> due, CancellationToken cancel)
+    /// <summary>Makes one attempt for each report that is not waiting for a retry.</summary>
+    /// <remarks>Tenants are served concurrently. Calls may overlap, and skip the tenants that are being served.</remarks>
+    public Task SendAsync(IReportSource source, IReadOnlyList<DueReport> due, CancellationToken cancel)
     {
-        foreach (var id in _retries.Keys.Except(due.Select(report => report.Id)).ToList()) _retries.Remove(id);
-        foreach (var report in due)
+        List<IGrouping<string, DueReport>> tenants;
+        lock (_gate)
         {
-            var post = Finished.Find(report.Id) ?? await AttemptAsync(source, report, cancel);
-            var isKnown = post is { Outcome: ReportOutcome.Failed } && post.Error == report.Error;
-            if (post is null || isKnown) continue;
-            // The cores list the report until they have recorded the post, so a later call repeats a post that fails.
-            if (await source.PostAsync(report.Tenant, post, cancel) is { } rejection)
-                LogUnrecorded(logger, report.QualifiedName(), rejection.Message);
+            foreach (var id in _retries.Keys.Except(due.Select(report => report.Id))) _retries.TryRemove(id, out _);
+            _failing.Value = _retries.Count;
+            tenants = [.. due.GroupBy(report => report.Tenant).Where(reports => !_busyTenants.Contains(reports.Key))];
+            _busyTenants.UnionWith(tenants.Select(reports => reports.Key));
         }
 
-        _failing.Value = _retries.Count;
+        return Task.WhenAll(tenants.Select(reports => ServeTenantAsync(source, reports, cancel)));
+    }
+
+    private async Task ServeTenantAsync(IReportSource source, IGrouping<string, DueReport> reports, CancellationToken cancel)
+    {
+        try
+        {
+            foreach (var report in reports) await ServeAsync(source, report, cancel);
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _busyTenants.Remove(reports.Key);
+                _failing.Value = _retries.Count;
+            }
+        }
+    }
+
+    private async Task ServeAsync(IReportSource source, DueReport report, CancellationToken cancel)
+    {
+        var post = _deliveries.Find(report.Id)?.Post is { Outcome: not ReportOutcome.Failed } finished
+            ? finished
+            : await AttemptAsync(source, report, cancel);
+        var isKnown = post is { Outcome: ReportOutcome.Failed } && post.Error == report.Error;
+        if (post is null || isKnown) return;
+        // The cores list the report until they have recorded the post, so a later call repeats a post that fails.
+        if (await source.PostAsync(report.Tenant, post, cancel) is { } rejection)
+            LogUnrecorded(logger, report.QualifiedName(), rejection.Message);
     }
 
     /// <summary>Returns the outcome; null while the report must wait.</summary>
@@ -66,14 +100,17 @@ internal sealed partial class ReportSender(
     private async Task<ReportPost> DeliverAsync(
         IReportSource source, DueReport report, MailOutput output, bool acceptsIncomplete, CancellationToken cancel)
     {
-        using var timeout = new CancellationTokenSource(RenderTimeout, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
+        await _turns.Writer.WriteAsync(report, cancel);
         try
         {
+            using var timeout = new CancellationTokenSource(RenderTimeout, time);
+            using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
             var rendered = await source.RenderAsync(report, end.Token);
             if (!rendered.IsComplete && !acceptsIncomplete)
                 return ReportPost.Of(report, ReportOutcome.Failed, $"waiting for a complete result: {string.Join(' ', rendered.Warnings)}");
-            return await ReportMail.SendAsync(output, report, rendered, time, cancel);
+            var delivery = await ReportMail.SendAsync(output, report, rendered, _deliveries.Find(report.Id), time, cancel);
+            Remember(report, delivery);
+            return delivery.Post;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -83,16 +120,27 @@ internal sealed partial class ReportSender(
         {
             return ReportPost.Of(report, ReportOutcome.Failed, failure.Message);
         }
+        finally
+        {
+            _turns.Reader.TryRead(out _);
+        }
     }
 
     private void Finish(DueReport report, ReportPost post)
     {
-        _retries.Remove(report.Id);
-        (post.Outcome == ReportOutcome.Sent ? _sent : _rejected).Add();
-        _expired.Add(report.Skipped);
+        lock (_gate)
+        {
+            _retries.TryRemove(report.Id, out _);
+            (post.Outcome == ReportOutcome.Sent ? _sent : _rejected).Add();
+            _expired.Add(report.Skipped);
+        }
+    }
+
+    private void Remember(DueReport report, ReportDelivery delivery)
+    {
         try
         {
-            Finished.Add(post);
+            _deliveries.Put(delivery);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -13,36 +13,61 @@ internal sealed class ReportService(
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
 
+    // The polls go on during a slow report, also across epochs: other tenants need them, and they show that it can send.
     public async Task RunAsync(CancellationToken cancel)
     {
         using var timer = new PeriodicTimer(PollInterval);
-        while (await timer.WaitForNextTickAsync(cancel))
-        {
-            var epoch = config();
-            if (!hasMailOutput() || !epoch.Domain.Has(Feature.ScheduledReports)) continue;
-            using var source = connect(epoch);
-            await ServeEpochAsync(source, () => config() == epoch, timer, cancel);
-        }
-    }
-
-    // The polls go on during a slow report, because they show the cores that this gateway can send.
-    private async Task ServeEpochAsync(IReportSource source, Func<bool> isCurrent, PeriodicTimer timer, CancellationToken cancel)
-    {
-        var sending = Task.CompletedTask;
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var closing = new List<Task>();
         try
         {
-            do
+            while (await timer.WaitForNextTickAsync(cancel))
             {
-                var isIdle = sending.IsCompleted;
-                if (await source.GetDueAsync(cancel) is not { } due || !isIdle) continue;
-                await sending;
-                sending = sender.SendAsync(source, due, cancel);
+                await RemoveCompletedAsync(closing);
+                var epoch = config();
+                if (!hasMailOutput() || !epoch.Domain.Has(Feature.ScheduledReports)) continue;
+                var source = connect(epoch);
+                var sending = new List<Task>();
+                try
+                {
+                    await PollAsync(source, () => config() == epoch, sending, timer, stop.Token);
+                }
+                finally
+                {
+                    closing.Add(CloseAsync(source, sending));
+                }
             }
-            while (await timer.WaitForNextTickAsync(cancel) && isCurrent() && hasMailOutput());
         }
         finally
         {
-            await sending;
+            await stop.CancelAsync();
+            await Task.WhenAll(closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    private static async Task CloseAsync(IReportSource source, List<Task> sending)
+    {
+        using (source) await Task.WhenAll(sending);
+    }
+
+    private static async Task RemoveCompletedAsync(List<Task> tasks)
+    {
+        foreach (var task in tasks.FindAll(task => task.IsCompleted))
+        {
+            tasks.Remove(task);
+            await task;
+        }
+    }
+
+    // The list is bounded by the tenants, because the sender serves each in one task at a time.
+    private async Task PollAsync(
+        IReportSource source, Func<bool> isCurrent, List<Task> sending, PeriodicTimer timer, CancellationToken cancel)
+    {
+        do
+        {
+            await RemoveCompletedAsync(sending);
+            if (await source.GetDueAsync(cancel) is { } due) sending.Add(sender.SendAsync(source, due, cancel));
+        }
+        while (await timer.WaitForNextTickAsync(cancel) && isCurrent() && hasMailOutput());
     }
 }

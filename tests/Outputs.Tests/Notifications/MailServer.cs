@@ -48,6 +48,15 @@ internal sealed class MailServer : IAsyncDisposable
     /// <summary>Gets or sets the users whose mail it refuses.</summary>
     public IReadOnlyList<string> Unknown { get; set; } = [];
 
+    /// <summary>Gets or sets the users whose mail it refuses for the moment.</summary>
+    public IReadOnlyList<string> Deferred { get; set; } = [];
+
+    /// <summary>Gets or sets whether it refuses every mail for the size that the client announces.</summary>
+    public bool RefusesSize { get; set; }
+
+    /// <summary>Gets or sets what happens after it has taken a mail, and before it says so.</summary>
+    public Action? BeforeReply { get; set; }
+
     public static async Task<MailServer> StartAsync(X509Certificate2? certificate = null, bool isSecure = false)
     {
         var server = new MailServer(certificate, isSecure);
@@ -91,15 +100,23 @@ internal sealed class MailServer : IAsyncDisposable
             var mail = await MimeMessage.LoadAsync(stream, cancellationToken);
             if (!server.Takes(mail)) return new(SmtpReplyCode.TransactionFailed, "5.7.1 looks like spam");
             server.Mails.Enqueue((mail, [.. transaction.To.Select(to => $"{to.User}@{to.Host}")]));
+            server.BeforeReply?.Invoke();
             return SmtpResponse.Ok;
         }
     }
 
     private sealed class Filter(MailServer server) : MailboxFilter
     {
+        public override Task<bool> CanAcceptFromAsync(
+            ISessionContext context, IMailbox from, int size, CancellationToken cancellationToken) => server.RefusesSize
+            ? throw new SmtpResponseException(new(SmtpReplyCode.SizeLimitExceeded, "5.3.4 too large"))
+            : Task.FromResult(true);
+
         public override Task<bool> CanDeliverToAsync(
             ISessionContext context, IMailbox to, IMailbox from, CancellationToken cancellationToken) =>
-            Task.FromResult(!server.Unknown.Contains(to.User));
+            server.Deferred.Contains(to.User)
+                ? throw new SmtpResponseException(new(SmtpReplyCode.Aborted, "4.7.1 greylisted"))
+                : Task.FromResult(!server.Unknown.Contains(to.User));
     }
 
     private sealed class Authenticator : UserAuthenticator

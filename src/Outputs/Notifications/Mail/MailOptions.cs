@@ -47,7 +47,7 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     /// <summary>Gets the file with the authorities that sign the certificate of the server; null for those of the system.</summary>
     public string? CaFile { get; init; }
 
-    /// <summary>Gets how long one attempt may take.</summary>
+    /// <summary>Gets how long an attempt may take until the server accepts the recipients.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <inheritdoc />

@@ -9,9 +9,28 @@ using MimeKit;
 
 namespace Massif.Outputs.Notifications.Mail;
 
+/// <summary>A recipient whom a mail server has refused.</summary>
+/// <param name="Address">The address.</param>
+/// <param name="Code">The reply code.</param>
+/// <param name="Reply">The text of the reply.</param>
+internal sealed record RefusedRecipient(string Address, SmtpStatusCode Code, string Reply)
+{
+    /// <summary>Gets whether a later attempt may succeed. RFC 5321 section 4.5.3.1.10 counts 552 as such.</summary>
+    public bool IsTemporary => (int)Code < 500 || (Code == SmtpStatusCode.ExceededStorageAllocation && !IsForSize);
+
+    /// <summary>Gets whether the mail is too large for the mailbox or the system (RFC 3463).</summary>
+    public bool IsForSize =>
+        Reply.StartsWith("5.2.3 ", StringComparison.Ordinal) || Reply.StartsWith("5.3.4 ", StringComparison.Ordinal);
+
+    public override string ToString() => HttpAnswer.Shown($"{Address}: {Reply}");
+}
+
 /// <summary>Sends mails. Each has a connection of its own, because there are few.</summary>
 internal sealed class MailSender(MailOptions options, TimeProvider time, AddressLimit? limit = null)
 {
+    // RFC 5321 section 4.5.3.2.6: a slow server has usually taken the mail, so an earlier retry would repeat it.
+    private static readonly TimeSpan DataTimeout = TimeSpan.FromMinutes(10);
+
     private readonly string _sender = options.Sender ?? $"massif@{Environment.MachineName}";
 
     /// <summary>Gets the domain of the sender's address.</summary>
@@ -20,40 +39,50 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
     private string Server => $"{options.Server}:{options.Port}";
 
     /// <summary>Sends a mail. Returns why the server rejected it permanently; null if it was accepted.</summary>
+    /// <param name="mail">The mail.</param>
+    /// <param name="refused">An empty list, which gets the recipients whom the server refuses, also if the attempt fails.</param>
+    /// <param name="cancel">Cancels the attempt.</param>
     /// <exception cref="DestinationException">The attempt failed, and a later one may succeed.</exception>
-    public async Task<string?> SendAsync(MimeMessage mail, Action<string> onRejectedRecipient, CancellationToken cancel)
+    public async Task<string?> SendAsync(MimeMessage mail, List<RefusedRecipient> refused, CancellationToken cancel)
     {
         using var timeout = new CancellationTokenSource(options.Timeout, time);
+        var upload = new Upload(timeout);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         var server = new ServerCheck(options.Server, options.CaFile);
-        using var client = new Client(isLimited: limit is not null) { CheckCertificateRevocation = false };
+        using var client = new Client(isLimited: limit is not null, refused)
+        {
+            CheckCertificateRevocation = false,
+            Timeout = Timeout.Infinite, // Its default of two minutes would cut the limits here short.
+        };
         client.ServerCertificateValidationCallback = (_, certificate, chain, errors) => server.Accept(certificate, chain, errors);
         try
         {
             await ConnectAsync(client, end.Token);
             if (options is { UserName: { } user, PasswordFile: { } file })
                 await client.AuthenticateAsync(user, HttpSecrets.Read(file), end.Token);
-            await client.SendAsync(mail, end.Token);
-            foreach (var refused in client.Refused) onRejectedRecipient(HttpAnswer.Shown(refused));
+            await client.SendAsync(mail, end.Token, upload);
         }
-        catch (SmtpCommandException failure) when (client.Refused.Count == options.Addresses.Count)
+        catch (SmtpCommandException failure) when (failure.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
         {
-            var refused = HttpAnswer.Shown(string.Join("; ", client.Refused));
-            throw new DestinationException($"{Server} rejected all recipients: {refused}", failure);
+            var replies = HttpAnswer.Shown(string.Join("; ", refused));
+            if (refused.TrueForAll(recipient => recipient.IsForSize)) return replies;
+            throw new DestinationException($"{Server} rejected all recipients: {replies}", failure);
         }
-        catch (SmtpCommandException failure) when (failure.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)failure.StatusCode >= 500)
+        catch (SmtpCommandException failure) when (IsForContent(failure))
         {
             return HttpAnswer.Shown(failure.Message);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new DestinationException($"{Server} did not respond within {options.Timeout.TotalSeconds:0} s.");
+            var waited = upload.HasBegun ? DataTimeout : options.Timeout;
+            throw new DestinationException($"{Server} did not respond within {waited.TotalSeconds:0} s.");
         }
         catch (Exception failure) when (ErrorOf(failure, server) is { } error)
         {
             throw new DestinationException($"{Server} {error}", failure);
         }
 
+        timeout.CancelAfter(options.Timeout);
         await CloseAsync(client, end.Token);
         return null;
     }
@@ -79,6 +108,11 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
             // The server has taken the mail already.
         }
     }
+
+    // The command that names the sender also announces the size (RFC 1870 section 6.1).
+    private static bool IsForContent(SmtpCommandException failure) => failure.ErrorCode == SmtpErrorCode.MessageNotAccepted
+        ? (int)failure.StatusCode >= 500
+        : failure is { ErrorCode: SmtpErrorCode.SenderNotAccepted, StatusCode: SmtpStatusCode.ExceededStorageAllocation };
 
     private static SecureSocketOptions SecurityOf(MailTls tls) => tls switch
     {
@@ -112,11 +146,23 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         _ => null,
     };
 
-    /// <summary>One wrong address must not keep the mail from the others.</summary>
-    private sealed class Client(bool isLimited) : SmtpClient
+    /// <summary>Restarts the time limit with each block of the content.</summary>
+    private sealed class Upload(CancellationTokenSource timeout) : ITransferProgress
     {
-        public List<string> Refused { get; } = [];
+        public bool HasBegun { get; private set; }
 
+        public void Report(long bytesTransferred, long totalSize) => Report(bytesTransferred);
+
+        public void Report(long bytesTransferred)
+        {
+            HasBegun = true;
+            timeout.CancelAfter(DataTimeout);
+        }
+    }
+
+    /// <summary>One wrong address must not keep the mail from the others.</summary>
+    private sealed class Client(bool isLimited, List<RefusedRecipient> refused) : SmtpClient
+    {
         protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
             string host, RemoteCertificateValidationCallback remoteCertificateValidationCallback)
         {
@@ -126,7 +172,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         }
 
         protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-            Refused.Add($"{mailbox.Address}: {response.Response}");
+            refused.Add(new(mailbox.Address, response.StatusCode, response.Response));
 
         protected override void OnNoRecipientsAccepted(MimeMessage message) =>
             throw new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable, "no valid recipients");

@@ -34,13 +34,13 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
         mail.Importance = message.Severity >= AlarmSeverity.High ? MessageImportance.High : MessageImportance.Normal;
         mail.Body = new TextPart("plain") { Text = message.Text + "\n" };
         mail.References.Add($"{message.Thread}.incident@{sender.Host}"); // So clients show the mails about one incident together.
-        var rejections = new List<string>(); // Each begins with its address.
-        if (await sender.SendAsync(mail, rejections.Add, cancel) is { } reason) return reason;
+        var rejections = new List<RefusedRecipient>();
+        if (await sender.SendAsync(mail, rejections, cancel) is { } reason) return reason;
         if (rejections.Count == 0) return null;
 
         var rejected = string.Join("; ", rejections);
         LogRefused(context.Logger, context.Output, rejected);
-        var reached = recipients.Where(address => !rejections.Exists(line => line.StartsWith($"{address}:", StringComparison.Ordinal)));
+        var reached = recipients.Except(rejections.Select(recipient => recipient.Address));
         var rest = message with { Reached = [.. message.Reached, .. reached] };
         Remainder = (rest.ToRecord(context.Time.GetUtcNow()), $"the mail server rejected some recipients: {rejected}");
         return null;

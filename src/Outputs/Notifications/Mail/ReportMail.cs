@@ -10,9 +10,18 @@ namespace Massif.Outputs.Notifications.Mail;
 /// <param name="Limit">The addresses that it may connect to; null for all.</param>
 internal sealed record MailOutput(MailOptions Options, AddressLimit? Limit);
 
+/// <summary>How far the email of a scheduled report has got.</summary>
+/// <param name="Post">The outcome. While it is a failure, some recipients have the report and others wait.</param>
+/// <param name="Reached">Who has it while others wait.</param>
+/// <param name="Attempts">How often the server has deferred those.</param>
+internal sealed record ReportDelivery(ReportPost Post, IReadOnlyList<string>? Reached = null, int Attempts = 0);
+
 /// <summary>Sends a report as an email with an attachment.</summary>
 public static class ReportMail
 {
+    // About four hours, which outlasts greylisting. A full mailbox must not hold up the next period for everybody.
+    private const int MaxPartialAttempts = 30;
+
     /// <summary>Reads the recipients and the server from a YAML file. Returns null after adding errors.</summary>
     public static MailOptions? Load(string path, ConfigErrors errors)
     {
@@ -30,46 +39,76 @@ public static class ReportMail
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(report);
         var sender = new MailSender(options, TimeProvider.System);
-        return (await SendAsync(sender, report, fileName, MimeUtils.GenerateMessageId(sender.Host), cancel)).Error;
+        using var mail = Create(sender, report, fileName, MimeUtils.GenerateMessageId(sender.Host));
+        var refused = new List<RefusedRecipient>();
+        var reason = await sender.SendAsync(mail, refused, cancel);
+        return reason is null ? DescribeRefusals(refused) : DescribeRejection(reason);
     }
 
     /// <summary>Returns the name of the attachment for a period that begins at a time.</summary>
     public static string FileNameOf(string report, DateTimeOffset since, ReportFormat format) =>
         FormattableString.Invariant($"{report}-{since.UtcDateTime:yyyy-MM-dd}.{YamlMap.Word(format)}");
 
-    /// <summary>Makes one attempt for a scheduled report.</summary>
+    /// <summary>Makes one attempt for a scheduled report, for those whom an earlier attempt has not reached.</summary>
     /// <exception cref="DestinationException">The attempt failed, and a later one may succeed.</exception>
-    internal static async Task<ReportPost> SendAsync(
-        MailOutput output, DueReport due, RenderedReport report, TimeProvider time, CancellationToken cancel)
+    internal static async Task<ReportDelivery> SendAsync(
+        MailOutput output, DueReport due, RenderedReport report, ReportDelivery? earlier, TimeProvider time,
+        CancellationToken cancel)
     {
-        var options = due.Definition.To is { } to ? output.Options with { Addresses = MailAddresses.Parse(to)! } : output.Options;
-        var sender = new MailSender(options, time, output.Limit);
+        var addresses = due.Definition.To is { } to ? MailAddresses.Parse(to)! : output.Options.Addresses;
+        var reached = earlier?.Reached ?? [];
+        var attempts = (earlier?.Attempts ?? 0) + 1;
+        var recipients = addresses.Except(reached, StringComparer.OrdinalIgnoreCase).ToList();
+        if (recipients.Count == 0) return new(ReportPost.Of(due, ReportOutcome.Sent, null));
+
+        var sender = new MailSender(output.Options with { Addresses = recipients }, time, output.Limit);
+        using var mail = Create(sender, due, report);
+        var refused = new List<RefusedRecipient>();
+        try
+        {
+            if (await sender.SendAsync(mail, refused, cancel) is { } reason)
+                return new(ReportPost.Of(due, ReportOutcome.Rejected, DescribeRejection(reason)));
+        }
+        catch (DestinationException) when (earlier is not null && refused.Count == recipients.Count)
+        {
+            // The others have the report, so this counts like the attempt that reached them.
+        }
+
+        if (attempts == MaxPartialAttempts || !refused.Exists(recipient => recipient.IsTemporary))
+            return new(ReportPost.Of(due, ReportOutcome.Sent, DescribeRefusals(refused)));
+        var waiting = ReportPost.Of(due, ReportOutcome.Failed, $"waiting for some recipients: {string.Join("; ", refused)}");
+        return new(waiting, [.. reached, .. recipients.Except(refused.Select(recipient => recipient.Address))], attempts);
+    }
+
+    private static MimeMessage Create(MailSender sender, DueReport due, RenderedReport report)
+    {
         var dropped = due.Skipped == 0
             ? ""
             : FormattableString.Invariant($"\nEarlier reports that could not be sent in time and were dropped: {due.Skipped}");
         report = report with { Subject = $"{due.QualifiedName()}: {report.Subject}", Summary = report.Summary + dropped };
         var fileName = FileNameOf(due.Definition.Name, due.Since, report.Format);
-        var (outcome, error) = await SendAsync(sender, report, fileName, $"{due.Id}.report@{sender.Host}", cancel);
-        return ReportPost.Of(due, outcome, error);
+        return Create(sender, report, fileName, $"{due.Id}.report@{sender.Host}");
     }
 
-    private static async Task<(ReportOutcome Outcome, string? Error)> SendAsync(
-        MailSender sender, RenderedReport report, string fileName, string messageId, CancellationToken cancel)
+    private static MimeMessage Create(MailSender sender, RenderedReport report, string fileName, string messageId)
     {
-        using var mail = sender.Create(report.Subject);
+        // Excel reads a CSV file as UTF-8 only if it begins with a byte order mark.
+        var content = report.Format == ReportFormat.Csv ? $"\uFEFF{report.Content}" : report.Content;
+        var mail = sender.Create(report.Subject);
         mail.MessageId = messageId;
         mail.Body = new Multipart("mixed")
         {
             new TextPart("plain") { Text = $"{report.Summary}\n\nThe report is attached.\n" },
             new TextPart(YamlMap.Word(report.Format))
             {
-                Text = report.Content, FileName = fileName, IsAttachment = true, ContentTransferEncoding = ContentEncoding.Base64,
+                Text = content, FileName = fileName, IsAttachment = true, ContentTransferEncoding = ContentEncoding.Base64,
             },
         };
-        var rejected = new List<string>();
-        if (await sender.SendAsync(mail, rejected.Add, cancel) is { } reason)
-            return (ReportOutcome.Rejected, $"The mail server rejected the report: {reason}");
-        if (rejected.Count == 0) return (ReportOutcome.Sent, null);
-        return (ReportOutcome.Sent, $"The report was sent, but some recipients were rejected: {string.Join("; ", rejected)}");
+        return mail;
     }
+
+    private static string DescribeRejection(string reason) => $"The mail server rejected the report: {reason}";
+
+    private static string? DescribeRefusals(List<RefusedRecipient> refused) =>
+        refused.Count == 0 ? null : $"The report was sent, but some recipients were rejected: {string.Join("; ", refused)}";
 }
