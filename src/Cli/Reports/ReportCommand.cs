@@ -120,7 +120,7 @@ internal sealed class ReportCommand
             : (await DashboardCommand.FindAsync(session, name, cancel)).Text;
         if (text is null || Dashboard.Parse(name, text, errors) is not { } dashboard) return null;
         using var client = session.Connect();
-        var report = await DashboardReport.CreateAsync(client, session.Domain, dashboard, span, cancel);
+        var report = await DashboardReport.CreateAsync(client, session.Domain, dashboard, filter: null, span, cancel);
         return await report.ToFileAsync(format);
     }
 
@@ -130,7 +130,7 @@ internal sealed class ReportCommand
         using var client = session.Connect();
         try
         {
-            return await SearchReport.RenderAsync(client, search, span, format, cancel);
+            return await SearchReport.RenderAsync(client, search, columns: null, span, format, cancel);
         }
         catch (IOException failure)
         {

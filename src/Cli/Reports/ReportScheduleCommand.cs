@@ -12,6 +12,18 @@ internal sealed class ReportScheduleCommand
     private readonly Argument<string> _name = ScheduledReportCommands.Name();
     private readonly Option<string> _dashboard = new("--dashboard") { Description = "The name of a dashboard.", HelpName = "NAME" };
     private readonly Option<string> _search = new("--search") { Description = "A search, which may have stages.", HelpName = "QUERY" };
+    private readonly Option<string> _filter = new("--filter")
+    {
+        Description = "A condition for all panels of the dashboard.",
+        HelpName = "QUERY",
+    };
+
+    private readonly Option<string> _columns = new("--columns")
+    {
+        Description = "The fields that follow the time of each event, separated by commas. For a search without stages.",
+        HelpName = "FIELDS",
+    };
+
     private readonly Option<string> _every = new("--every")
     {
         Description = "The period of each report, in UTC: day, week (sent on Mondays), or month (sent on the 1st).",
@@ -51,7 +63,8 @@ internal sealed class ReportScheduleCommand
         own._format.AcceptOnlyFromAmong("html", "csv");
         var command = new Command("schedule", "Email a dashboard or a search every day, week or month, or change such a report.")
         {
-            own._name, own._dashboard, own._search, own._every, own._at, own._format, own._output, own._to,
+            own._name, own._dashboard, own._search, own._filter, own._columns,
+            own._every, own._at, own._format, own._output, own._to,
         };
         command.Validators.Add(result =>
         {
@@ -67,6 +80,9 @@ internal sealed class ReportScheduleCommand
     {
         var definition = Read(parse);
         if (definition.Search is { } search && SearchReport.ErrorIn(search) is { } error) throw Failure.Invalid($"--search: {error}");
+        if (SearchReport.ErrorIn(definition.Search ?? "", definition.Columns) is { } unfit)
+            throw Failure.Invalid($"--columns: {unfit}");
+        if (DashboardReport.ErrorIn(definition.Filter) is { } invalid) throw Failure.Invalid($"--filter: {invalid}");
         if (definition.Dashboard is { } dashboard) await DashboardCommand.FindAsync(session, dashboard, cancel);
         await ReportOperations.ScheduleAsync(session, definition, cancel);
         var report = await ReportOperations.FindAsync(session, definition.Name, cancel);
@@ -86,6 +102,8 @@ internal sealed class ReportScheduleCommand
             parse.GetValue(_output)!,
             parse.GetValue(_dashboard),
             parse.GetValue(_search),
-            parse.GetValue(_to) is [_, ..] to ? string.Join(", ", to) : null);
+            parse.GetValue(_to) is [_, ..] to ? string.Join(", ", to) : null,
+            parse.GetValue(_filter),
+            parse.GetValue(_columns));
     }
 }

@@ -84,6 +84,8 @@ internal static class ScheduledReportCommands
         name = report.Definition.Name,
         dashboard = report.Definition.Dashboard,
         search = report.Definition.Search,
+        filter = report.Definition.Filter,
+        columns = report.Definition.Columns,
         every = YamlMap.Word(report.Definition.Every),
         format = YamlMap.Word(report.Definition.Format),
         output = report.Definition.Output,

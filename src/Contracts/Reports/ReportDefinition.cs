@@ -41,14 +41,16 @@ public enum ReportFormat
 /// <param name="Dashboard">The name of the dashboard. Absent for a search.</param>
 /// <param name="Search">The query. Absent for a dashboard.</param>
 /// <param name="To">The recipients, separated by commas. Absent for those of the output.</param>
+/// <param name="Filter">A condition for all panels of the dashboard. Absent for none.</param>
+/// <param name="Columns">The fields of the events that the search finds, separated by commas. Absent for the usual ones.</param>
 public sealed record ReportDefinition(
     string Name, ReportInterval Every, int Minute, ReportFormat Format, string Output, string? Dashboard = null, string? Search = null,
-    string? To = null)
+    string? To = null, string? Filter = null, string? Columns = null)
 {
     /// <summary>The default time of day, which leaves late events some hours to arrive.</summary>
     public const string DefaultTime = "06:00";
 
-    private const int MinutesPerDay = 24 * 60, MaxName = 64, MaxSearch = 2_000, MaxRecipients = 1_000;
+    private const int MinutesPerDay = 24 * 60, MaxName = 64, MaxSearch = 2_000, MaxRecipients = 1_000, MaxColumnText = 1_000;
 
     /// <summary>Returns the minutes since midnight of a time such as 06:00; null for any other text.</summary>
     public static int? ParseTime(string text) =>
@@ -66,6 +68,10 @@ public sealed record ReportDefinition(
         _ when Dashboard is null == Search is null => "a report has either a dashboard or a search",
         { Dashboard: { } dashboard } when !IsShortName(dashboard) => "the name of the dashboard is invalid",
         { Search.Length: > MaxSearch } => "the search must have at most 2,000 characters",
+        { Filter: not null, Dashboard: null } => "only a dashboard has a filter",
+        { Filter.Length: > MaxSearch } => "the filter must have at most 2,000 characters",
+        { Columns: not null, Search: null } => "only a search has columns",
+        { Columns.Length: > MaxColumnText } => "the columns must have at most 1,000 characters",
         { To: { } to } when to.Length > MaxRecipients || MailAddresses.Parse(to) is null =>
             $"the recipients must be {MailAddresses.ListForm}, in at most 1,000 characters",
         _ => null,
@@ -79,7 +85,11 @@ public sealed record ReportDefinition(
     }
 
     /// <summary>Returns what it shows, without the query, which can quote events.</summary>
-    public string DescribeContent() => $"{(Dashboard is null ? "a search" : $"dashboard {Dashboard}")} as {YamlMap.Word(Format)}";
+    public string DescribeContent()
+    {
+        var content = Dashboard is null ? "a search" : $"dashboard {Dashboard}";
+        return $"{content}{(Filter is null ? "" : " with a filter")} as {YamlMap.Word(Format)}";
+    }
 
     /// <summary>Returns when the period that ends at a time is sent.</summary>
     public DateTimeOffset RunOf(DateTimeOffset end) => end.AddMinutes(Minute);

@@ -58,6 +58,8 @@ public sealed record ReportEdit(ReportDefinition? Set = null, string? Remove = n
     {
         yield return Render(Describe())!;
         if (Set?.Search is { } search) yield return $"search: {search}";
+        if (Set?.Filter is { } filter) yield return $"filter: {filter}";
+        if (Set?.Columns is { } columns) yield return $"columns: {columns}";
         if (Set?.To is { } to) yield return $"recipients: {to}";
     }
 }

@@ -14,8 +14,9 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
 {
     private static readonly StateFormat Format = new StateFormat()
         .With<ReportState>("reports version")
-        .With<ScheduledReport>("definition creator began next dropped last_sent requested error")
-        .With<ReportDefinition>("name every minute format output dashboard search to")
+        .With<ScheduledReport>("definition creator began next dropped last_sent requested error steps")
+        .With<ReportStep>("at next dropped")
+        .With<ReportDefinition>("name every minute format output dashboard search to filter columns")
         .With<ReportInterval>("day week month")
         .With<ReportFormat>("html csv");
 
@@ -77,7 +78,8 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
         foreach (var report in Current.Reports)
         {
             var next = report.Definition.FirstEndAfter(now);
-            var moved = report.Next > next ? report with { Next = next, Began = now } : report;
+            var moved = report.Before(now);
+            if (moved.Next > next) moved = moved with { Next = next, Began = now };
             if (moved.Requested > now) moved = moved with { Requested = now };
             if (moved.LastSent > now) moved = moved with { LastSent = now };
             if (moved != report) Put(moved);

@@ -10,6 +10,12 @@ namespace Massif.Replicated.Reports;
 /// <param name="Version">The number of changes so far.</param>
 public sealed record ReportState(IReadOnlyList<ScheduledReport> Reports, long Version);
 
+/// <summary>Where a schedule stood before a period was finished.</summary>
+/// <param name="At">The agreed time at which the period was finished.</param>
+/// <param name="Next">The end of the first period that was open until then.</param>
+/// <param name="Dropped">The reports that were given up until then.</param>
+public sealed record ReportStep(DateTimeOffset At, DateTimeOffset Next, long Dropped);
+
 /// <summary>A schedule and how far it has got.</summary>
 /// <param name="Definition">The schedule.</param>
 /// <param name="Creator">The signer of the definition.</param>
@@ -19,10 +25,15 @@ public sealed record ReportState(IReadOnlyList<ScheduledReport> Reports, long Ve
 /// <param name="LastSent">When the last delivery was recorded.</param>
 /// <param name="Requested">The end of an extra period that somebody has asked for.</param>
 /// <param name="Error">The error of the last attempt.</param>
+/// <param name="Steps">Its last steps, oldest first, which a time reset can undo.</param>
 public sealed record ScheduledReport(
     ReportDefinition Definition, string Creator, DateTimeOffset Began, DateTimeOffset Next, long Dropped = 0,
-    DateTimeOffset? LastSent = null, DateTimeOffset? Requested = null, string? Error = null)
+    DateTimeOffset? LastSent = null, DateTimeOffset? Requested = null, string? Error = null,
+    IReadOnlyList<ReportStep>? Steps = null)
 {
+    // The backlog after a jump of the clock, and 25 more periods until somebody resets the time.
+    private const int MaxSteps = ReportApi.MaxBacklog + 25;
+
     /// <summary>Returns how many of the periods that are due at a time exceed the backlog.</summary>
     internal int SkippedAt(DateTimeOffset now) =>
         Math.Max(0, Definition.Distance(Next, Definition.FirstEndAfter(now)) - ReportApi.MaxBacklog);
@@ -55,6 +66,16 @@ public sealed record ScheduledReport(
         next = post.Outcome == ReportOutcome.Sent ? next with { LastSent = now } : next with { Dropped = Dropped + 1 };
         if (post.Until == Requested) return next with { Requested = null };
         var until = post.Until.ToUniversalTime();
-        return next with { Next = Definition.Shift(until, 1), Dropped = next.Dropped + Definition.Distance(Next, until) };
+        return next with
+        {
+            Next = Definition.Shift(until, 1),
+            Dropped = next.Dropped + Definition.Distance(Next, until),
+            Steps = [.. (Steps ?? []).TakeLast(MaxSteps - 1), new(now, Next, Dropped)],
+        };
     }
+
+    /// <summary>Returns it without the steps after a time, which only a wrong clock can have caused.</summary>
+    internal ScheduledReport Before(DateTimeOffset now) => Steps?.FirstOrDefault(step => step.At > now) is { } wrong
+        ? this with { Began = now, Next = wrong.Next, Dropped = wrong.Dropped, Steps = [.. Steps.Where(step => step.At <= now)] }
+        : this;
 }

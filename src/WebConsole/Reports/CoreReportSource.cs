@@ -37,9 +37,10 @@ public sealed class CoreReportSource : IReportSource
         using var ofTenant = _client.In(report.Tenant);
         using var client = ofTenant.For(report.AsUser());
         var (definition, span) = (report.Definition, new SearchSpan(report.Since, report.Until));
-        if (definition.Search is { } search) return await SearchReport.RenderAsync(client, search, span, definition.Format, cancel);
+        if (definition.Search is { } search)
+            return await SearchReport.RenderAsync(client, search, definition.Columns, span, definition.Format, cancel);
         var dashboard = await FindDashboardAsync(client, definition.Dashboard!, cancel);
-        var results = await DashboardReport.CreateAsync(client, _config.Domain, dashboard, span, cancel);
+        var results = await DashboardReport.CreateAsync(client, _config.Domain, dashboard, definition.Filter, span, cancel);
         return await results.ToFileAsync(definition.Format);
     }
 

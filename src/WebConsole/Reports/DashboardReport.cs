@@ -22,25 +22,36 @@ public sealed record DashboardReport(
 {
     internal const string Restricted = "This report covers only the channels that its operator may read.";
 
+    /// <summary>Gets the filter of all panels as it was typed; null for none.</summary>
+    public string? Filter { get; private init; }
+
     /// <summary>Gets one line that names the report.</summary>
-    public string Subject => $"{(IsComplete ? "" : "Incomplete: ")}{Text.Safe(Dashboard.Title)}, {DomainName}, {Span}";
+    public string Subject => $"{(IsComplete ? "" : "Incomplete: ")}{Text.Safe(Dashboard.Title)}"
+        + $"{(Filter is null ? "" : " (filtered)")}, {DomainName}, {Span}";
 
     /// <summary>Gets the warnings of single panels, each with its title.</summary>
     public IEnumerable<string> PanelWarnings => Dashboard.Panels.Zip(Results)
         .SelectMany(one => one.Second.AllWarnings.Select(warning => Text.Safe($"Panel \"{one.First.Title}\": {warning}")));
 
+    /// <summary>Returns the first error in a filter; null if it is valid.</summary>
+    public static string? ErrorIn(string? filter) => Condition.Read(filter).Error;
+
     /// <summary>Runs all panels. The cores apply the operator's channel limit.</summary>
+    /// <exception cref="IOException">The filter is invalid.</exception>
     public static async Task<DashboardReport> CreateAsync(
-        VotingClient client, DomainDescription domain, Dashboard dashboard, SearchSpan span, CancellationToken cancel)
+        VotingClient client, DomainDescription domain, Dashboard dashboard, string? filter, SearchSpan span,
+        CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(dashboard);
+        var (where, invalid) = Condition.Read(filter);
+        if (invalid is not null) throw new IOException($"The filter is invalid: {invalid}");
         var alarms = new Lazy<Task<AlarmList>>(() => client.GetAlarmsAsync(cancel));
         var source = new PanelSource(
             new(client, new KeyOwner(null)), domain.FeatureLevel,
             async () => await alarms.Value is { Answered: true } list ? (list.Alarms, list.Dropped) : (null, 0));
-        var run = new DashboardRun(source, span, null, cancel);
+        var run = new DashboardRun(source, span, where, cancel);
         var results = new List<PanelResult>();
         foreach (var panel in dashboard.Panels) results.Add(await run.ResultAsync(panel)); // In turn, so each gets the full time limit.
         await Task.WhenAll(results.Select(result => result.FieldCheck).OfType<Task>());
@@ -49,7 +60,10 @@ public sealed record DashboardReport(
         var failures = dashboard.Panels.Zip(results).Where(one => one.Second.Error is not null)
             .Select(one => Text.Safe($"Panel \"{one.First.Title}\" failed: {one.Second.Error}")).ToList();
         var isComplete = failures.Count == 0 && !gaps.Exists(gap => gap.IsIncomplete);
-        return new(domain.Name, dashboard, span, results, [.. failures, .. gaps.Select(gap => gap.Message)], isComplete);
+        return new(domain.Name, dashboard, span, results, [.. failures, .. gaps.Select(gap => gap.Message)], isComplete)
+        {
+            Filter = filter,
+        };
     }
 
     /// <summary>Returns one HTML document without scripts and external references.</summary>

@@ -22,23 +22,33 @@ public sealed record SearchReport(
     /// <summary>Gets one line that names the report.</summary>
     public string Subject => $"{(!IsComplete ? "Incomplete: " : Table.IsTruncated ? "Truncated: " : "")}Search, {DomainName}, {Span}";
 
-    /// <summary>Returns the first error in a query; null if it is valid.</summary>
-    public static string? ErrorIn(string query) => Condition.ParseWithStages(query).Error;
+    /// <summary>Returns the first error in a query or its columns; null if both are valid.</summary>
+    public static string? ErrorIn(string query, string? columns = null) => Condition.ParseWithStages(query) switch
+    {
+        { Error: { } error } => error,
+        _ when columns is null => null,
+        { Plan: not null } => "The stages of this search select its columns.",
+        _ => EventLayout.Read(columns, sort: null).Error,
+    };
 
     /// <summary>Runs a search. Events come newest first. The cores apply the reader's channel limit.</summary>
     /// <exception cref="IOException">The search is invalid, or has failed.</exception>
     public static async Task<RenderedReport> RenderAsync(
-        VotingClient cores, string query, SearchSpan span, ReportFormat format, CancellationToken cancel)
+        VotingClient cores, string query, string? columns, SearchSpan span, ReportFormat format, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(cores);
+        if (ErrorIn(query, columns) is { } error) throw new IOException(error);
         var parsed = Condition.ParseWithStages(query);
-        if (parsed.Error is { } error) throw new IOException(error);
+        var fields = columns is null
+            ? EventExport.DefaultColumns
+            : [EventLayout.Time, .. EventLayout.Read(columns, sort: null).Columns];
         var client = new UserClient(cores, new KeyOwner(null));
         var maxRows = format == ReportFormat.Csv ? MaxCsvRows : MaxHtmlRows;
         var notes = parsed.Hints.Select(hint => hint.Message).ToList();
         var (table, first) = parsed.Plan is { } plan
             ? await ReadRowsAsync(client, span.Table(parsed.Condition, plan, maxRows), plan, notes, cancel)
-            : await ReadEventsAsync(client, span.Select(new() { Where = parsed.Condition, NewestFirst = true }), maxRows, cancel);
+            : await ReadEventsAsync(
+                client, span.Select(new() { Where = parsed.Condition, NewestFirst = true }), fields, maxRows, cancel);
         var gaps = await CoverageWarning.FindAsync(client, first, span, cancel);
         if (cores.Options.IsRestricted) notes.Add(DashboardReport.Restricted);
         var warnings = gaps.Select(gap => gap.Message).Concat(table.Notes).Concat(notes).Select(Text.Safe).ToList();
@@ -66,24 +76,22 @@ public sealed record SearchReport(
     }
 
     private static async Task<(ReportTable, SearchAnswer)> ReadEventsAsync(
-        UserClient client, SearchRequest request, int maxRows, CancellationToken cancel)
+        UserClient client, SearchRequest request, string[] columns, int maxRows, CancellationToken cancel)
     {
-        var table = new ReportTable(EventExport.DefaultColumns, maxRows);
+        var table = new ReportTable(columns, maxRows);
         request = request with { Limit = Math.Min(PageSize, maxRows + 1) };
         var first = await client.SearchAsync(request, cancel);
         for (var answer = first; ;)
         {
             if (answer.Json is not { } page) throw FailureOf(answer);
-            table.Add(page.GetProperty("events").EnumerateArray().Select(RowOf));
+            table.Add(page.GetProperty("events").EnumerateArray().Select(one => RowOf(one, columns)));
             if (table.IsTruncated || !page.TryGetProperty("next", out var next)) return (table, first);
             answer = await client.SearchAsync(request with { From = next.GetString(), Scope = first.Scope }, cancel);
         }
     }
 
-    private static ReportCell[] RowOf(JsonElement one) =>
-    [
-        .. EventExport.Cells(new(one.GetRawText()), EventExport.DefaultColumns, SearchClock.Arrival).Select(text => new ReportCell(text)),
-    ];
+    private static ReportCell[] RowOf(JsonElement one, string[] columns) =>
+        [.. EventExport.Cells(new(one.GetRawText()), columns, SearchClock.Arrival).Select(text => new ReportCell(text))];
 
     private static IOException FailureOf(SearchAnswer answer) => new(answer.Error ?? "The response of the cores is invalid.");
 }

@@ -126,6 +126,24 @@ public sealed class DashboardTests(DashboardFixture domain) : IClassFixture<Dash
         Assert.Null(report.Dashboard.WhyUnsupported(domain.Team.Replicas.Domain.At(3)));
     }
 
+    [Fact]
+    public async Task A_report_applies_and_shows_its_filter_and_its_titles_stay_text()
+    {
+        const string Title = "=1+1<img src=x>";
+        var dashboard = new Dashboard(
+            Title, Title, [new(Title, PanelChart.Number, ""), new(Title, PanelChart.Bars, "", "user.name")]);
+        var span = new SearchSpan(domain.Start, domain.Start.AddMinutes(50));
+        var report = await DashboardReport.CreateAsync(
+            _client, domain.Team.Replicas.Domain.With(), dashboard, "user.name:ann", span, default);
+        Assert.Equal("1", report.Results[0].Number);
+        var html = await report.ToHtmlAsync();
+        Assert.Contains("<code>user.name:ann</code>", html, StringComparison.Ordinal);
+        Assert.DoesNotContain("<img", html, StringComparison.Ordinal);
+        var csv = await report.ToFileAsync(Contracts.ReportFormat.Csv);
+        Assert.Contains("(filtered)", csv.Subject, StringComparison.Ordinal);
+        Assert.Contains($"\n'{Title},ann,", csv.Content, StringComparison.Ordinal);
+    }
+
     private static Dashboard Parse(string yaml)
     {
         var errors = new ConfigErrors();
@@ -133,6 +151,6 @@ public sealed class DashboardTests(DashboardFixture domain) : IClassFixture<Dash
     }
 
     private Task<DashboardReport> ReportAsync(Panel[] panels, int level = 2, int second = 0) => DashboardReport.CreateAsync(
-        _client, domain.Team.Replicas.Domain.At(level), new("Test", "", panels),
+        _client, domain.Team.Replicas.Domain.At(level), new("Test", "", panels), filter: null,
         new(domain.Start.AddSeconds(second), domain.Start.AddMinutes(50)), default);
 }

@@ -14,16 +14,17 @@ public sealed class ReportPageTests
     {
         using var archive = new TestArchive();
         await using var team = await TestTeam.StartAsync(archive: archive.Open);
-        await using var open = await team.OpenAsync("ann", PersonRole.Analyst, "/dashboards/overview");
+        await using var open = await team.OpenAsync("ann", PersonRole.Analyst, "/dashboards/overview?where=host.name:web-1");
         var page = open.Page;
         var schedule = page.GetByRole(AriaRole.Link, new() { Name = "Schedule", Exact = true });
         await schedule.ClickAsync();
         await page.GetByText("There is no mail output").WaitForAsync();
+        await page.GetByText("Filter: host.name:web-1").WaitForAsync();
 
         team.Decide(
             DecisionKind.Outputs, "outputs: [{name: mail, gateway: gateway1, send: incidents, to: {kind: mail, address: a@example.org}}]");
         using var gateway = new VotingClient(team.Replicas.Options with { Certificate = team.Replicas.Domain.Gateway() });
-        await page.GotoAsync("/search?where=sshd");
+        await page.GotoAsync("/search?where=sshd&columns=user.name,message");
         await schedule.ClickAsync();
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("logins");
         await page.GetByLabel("Format").SelectOptionAsync("Csv");
@@ -34,6 +35,7 @@ public sealed class ReportPageTests
         await open.CheckBothAsync("scheduled reports");
         var saved = Assert.Single(team.Order.Query(state => state.Get<AgreedReports>().Current).Reports).Definition;
         Assert.Equal(("logins", "sshd", ReportFormat.Csv), (saved.Name, saved.Search, saved.Format));
+        Assert.Equal("user.name,message", saved.Columns);
 
         await page.Locator("fluent-button:text-is('Remove')").ClickAsync();
         await page.Locator("fluent-button:text-is('Remove for everyone')").ClickAsync();
