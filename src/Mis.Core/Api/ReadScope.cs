@@ -30,6 +30,9 @@ internal sealed class ReadScope
     /// <summary>Gets whether the client or its user belongs to that tenant, and must not learn of any other.</summary>
     public bool IsConfined { get; private init; }
 
+    /// <summary>Gets whether a search returns only the ID, the arrival, the channel and the position of an event.</summary>
+    public bool OmitsContent { get; private init; }
+
     /// <summary>Gets whether some channels are excluded.</summary>
     public bool IsRestricted => _channels is not null;
 
@@ -40,6 +43,9 @@ internal sealed class ReadScope
     /// <summary>Returns this scope in a tenant.</summary>
     public ReadScope In(DomainTenant tenant, bool isConfined) =>
         tenant.IsDefault ? this : new(_channels) { Tenant = tenant, IsConfined = isConfined };
+
+    /// <summary>Returns this scope with <see cref="OmitsContent"/>. Call it last, because the other changes drop that.</summary>
+    public ReadScope WithoutContent() => new(_channels) { Tenant = Tenant, IsConfined = IsConfined, OmitsContent = true };
 
     /// <summary>Returns a filter for the readable events that match another filter; null for all events.</summary>
     public EventFilter? Narrow(EventFilter? where) => where is null ? _filter : _filter?.And(where) ?? where;

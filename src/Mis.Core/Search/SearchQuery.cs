@@ -30,6 +30,7 @@ internal static class SearchQuery
             else error = "from must be a cursor such as 1234.17";
         }
 
+        var omitsContent = request.Purpose is not null || scope.OmitsContent;
         var question = new SearchQuestion((ulong)request.First, (ulong)request.Last)
         {
             Channels = channels,
@@ -40,8 +41,8 @@ internal static class SearchQuery
             Sample = request.Sample,
             NewestFirst = request.Order == "newest",
             MayEstimate = request.Accuracy == "bounded",
-            OmitsContent = request.Purpose is not null,
-            IsSelfContained = request.Purpose is null,
+            OmitsContent = omitsContent,
+            IsSelfContained = !omitsContent,
         };
         question = ReadWhere(request, ReadResult(request, question, dialect, ref error), dialect, ref error);
         if (request.Slice is not (null or SearchApi.WholeSlice)) question = ReadSlice(request, question, slicesAll, ref error);

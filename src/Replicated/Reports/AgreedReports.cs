@@ -42,6 +42,11 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
         .Select(report => report.DueAt(now, _domain) is { } due && IsSentBy(report, gateway) && WhyStopped(report) is null ? due : null)
         .OfType<DueReport>();
 
+    /// <summary>Returns the periods that a gateway may be working on: those that are due, or that a request has overtaken.</summary>
+    public IEnumerable<DueReport> OpenAt(DateTimeOffset now, string gateway) => DueAt(now, gateway)
+        .SelectMany(due => new[] { due, (Find(due.Definition.Name)! with { Requested = null }).DueAt(now, _domain) })
+        .OfType<DueReport>();
+
     /// <summary>Returns why an output cannot send reports; null if its definition allows it.</summary>
     public string? WhyUnusable(string output) => FindOutput(output) switch
     {
@@ -71,7 +76,7 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
         Put(Find(attempt.Name)!.After(attempt, TimeOf(time)));
     }
 
-    /// <summary>Moves the schedules back that a wrong time has advanced, because they would be silent until then.</summary>
+    /// <summary>Moves the schedules back that a wrong time has advanced, so that they leave out no real period.</summary>
     public void ResetTime(TimeReset reset)
     {
         var now = TimeOf(reset.To);
@@ -99,9 +104,24 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
 
     /// <summary>Returns why a report is not sent; null if it is. Its creator must still have the right to schedule it.</summary>
     internal string? WhyStopped(ScheduledReport report) =>
-        _authorizer.LastingRoleOf(report.Creator) >= PermissionFor(report.Definition).Role
+        MaySchedule(report.Creator, report.Definition)
             ? WhyUnusable(report.Definition.Output)
             : $"its creator {report.Creator} no longer has the right to schedule it; schedule it again";
+
+    /// <summary>Returns a rejection if a change to a dashboard would send out what its signer could not schedule.</summary>
+    internal Rejection? CheckEdit(string dashboard, string signer)
+    {
+        foreach (var definition in Current.Reports.Select(report => report.Definition).Where(one => one.Dashboard == dashboard))
+        {
+            var use = $"the report {definition.Name} sends this dashboard";
+            if (_domain.Approvals.Missing(DecisionKind.Reports, _domain.Operators.Where(key => key.Id == signer)) is { } rule)
+                return new(RejectionCodes.Forbidden, $"{use}, as approved by {rule}; change a copy, and schedule that");
+            if (definition.To is not null && !MaySchedule(signer, definition))
+                return new(RejectionCodes.Forbidden, $"{use} to recipients of its own; change a copy, or ask an administrator");
+        }
+
+        return null;
+    }
 
     internal void Put(ScheduledReport report)
     {
@@ -112,6 +132,9 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
 
     internal void Remove(string name) =>
         Current = new([.. Current.Reports.Where(report => report.Definition.Name != name)], Current.Version + 1);
+
+    private bool MaySchedule(string signer, ReportDefinition definition) =>
+        _authorizer.LastingRoleOf(signer) >= PermissionFor(definition).Role;
 
     private OutputDefinition? FindOutput(string name) => MailOutputs.FirstOrDefault(output => output.Name == name);
 

@@ -3,11 +3,13 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
+using Massif.Replicated.Reports;
 
 namespace Massif.Replicated.Workspace;
 
 /// <summary>Saves and removes dashboards and searches. Their texts are opaque, so their syntax needs no feature level.</summary>
-internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserves, DomainTenant tenant)
+internal sealed class WorkspaceHandler(
+    AgreedWorkspace workspace, Func<AgreedReports> reports, bool hasReserves, DomainTenant tenant)
     : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name)
 {
     public const int MaxItems = 500, MaxBytes = 512 * 1024;
@@ -20,6 +22,8 @@ internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserv
 
     protected override Rejection? Validate(WorkspaceEdit request, DecisionContext context)
     {
+        var isDashboard = request.Type == WorkspaceItemType.Dashboard; // A scheduled search has its own copy of the query.
+        if (isDashboard && reports().CheckEdit(request.Name, context.Decision.Operator) is { } denial) return denial;
         var (current, subject) = (workspace.Current.Find(request.Type, request.Name), $"{YamlMap.Word(request.Type)} \"{request.Name}\"");
         if (request.Replaces != (current?.Version ?? 0))
         {

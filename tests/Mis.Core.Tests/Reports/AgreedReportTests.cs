@@ -53,12 +53,56 @@ public sealed class AgreedReportTests
         Assert.Null(Order(new(Daily)));
         MoveTo("2028-01-06 12:00");
         Assert.Equal(365 - ReportApi.MaxBacklog, Status.Dropped);
-        var sent = 0;
-        for (; Due is { } due; sent++) Assert.Null(Post(due, ReportOutcome.Sent));
+        var sent = SendAll().Count;
         Assert.Equal((ReportApi.MaxBacklog, 365 - ReportApi.MaxBacklog), (sent, Status.Dropped));
-        Reports.ResetTime(new(_rig.Second * 1_000_000_000, At("2027-01-06 13:00").ToUnixTimeSeconds() * 1_000_000_000));
+        ResetTime("2027-01-06 13:00");
         MoveTo("2027-01-07 06:00");
         Assert.Equal(At("2027-01-07"), Due?.Until);
+    }
+
+    [Theory]
+    [InlineData("2027-01-11 12:00")]
+    [InlineData("2028-01-06 12:00")]
+    public void A_reset_sends_the_periods_that_ended_while_the_time_was_wrong(string wrongTime)
+    {
+        Assert.Null(Order(new(Daily)));
+        MoveTo("2027-01-07 06:00");
+        Assert.Single(SendAll());
+        MoveTo(wrongTime);
+        var early = SendAll();
+        Restart();
+        ResetTime("2027-01-09 13:00");
+        var late = SendAll();
+        Assert.Equal([At("2027-01-08"), At("2027-01-09")], late.Select(due => due.Until));
+        Assert.Empty(late.Select(due => due.Id).Intersect(early.Select(due => due.Id)));
+        Assert.Equal(0, Status.Dropped);
+    }
+
+    [Fact]
+    public void A_report_that_was_scheduled_at_a_wrong_time_begins_at_the_reset()
+    {
+        MoveTo("2028-01-06 12:00");
+        Assert.Null(Order(new(Daily)));
+        ResetTime("2027-01-06 13:00");
+        MoveTo("2027-01-07 06:00");
+        Assert.Equal(At("2027-01-07"), Due?.Until);
+    }
+
+    [Fact]
+    public void Only_who_may_choose_the_recipients_changes_a_dashboard_that_is_sent_to_them()
+    {
+        SetAnn(PersonRole.Analyst);
+        var board = Daily with { Search = null, Dashboard = "board" };
+        Assert.Null(Order(new(board with { To = "x@example.org" })));
+        Assert.Equal(Forbidden, EditDashboard("board", "title: Secrets", Ann));
+        Assert.Null(EditDashboard("board", "title: Totals", "operator"));
+        Assert.Equal(Forbidden, EditDashboard("board", "title: Secrets", Ann));
+        Assert.Equal(Forbidden, EditDashboard("board", null, Ann));
+        Assert.Null(EditDashboard("other", "title: Secrets", Ann));
+        var search = new WorkspaceEdit(WorkspaceItemType.Search, "board", 0, "sshd");
+        Assert.Null(_rig.Order(DecisionKind.Workspace, Ann, search.ToString()));
+        Assert.Null(Order(new(board)));
+        Assert.Null(EditDashboard("board", "title: Secrets", Ann));
     }
 
     [Fact]
@@ -71,6 +115,15 @@ public sealed class AgreedReportTests
         Assert.Equal((null, 1, At("2027-01-07 06:00")), (Due, Status.Dropped, Status.NextRun));
         Assert.Null(Order(new(Remove: "daily")));
         Assert.Empty(Reports.Current.Reports);
+    }
+
+    [Fact]
+    public void A_request_does_not_interrupt_the_period_that_is_being_sent()
+    {
+        Assert.Null(Order(new(Daily)));
+        MoveTo("2027-01-07 06:00");
+        Assert.Null(Order(new(Send: "daily")));
+        Assert.Equal([Now, At("2027-01-07")], Reports.OpenAt(Now, "gateway1").Select(due => due.Until));
     }
 
     [Fact]
@@ -121,6 +174,14 @@ public sealed class AgreedReportTests
 
     private void MoveTo(string time) => _rig.Second = At(time).ToUnixTimeSeconds();
 
+    private void ResetTime(string time)
+    {
+        var wrong = _rig.Second;
+        MoveTo(time);
+        Reports.ResetTime(new(wrong * 1_000_000_000, _rig.Second * 1_000_000_000));
+        _rig.State.Posts!.Restore([]); // A reset begins an epoch, in which the times of earlier posts do not count.
+    }
+
     private void Restart()
     {
         var snapshot = _rig.Test.Snapshot();
@@ -134,6 +195,25 @@ public sealed class AgreedReportTests
     private void SetOutput(string more) => Assert.Null(_rig.Order(
         DecisionKind.Outputs, "operator",
         $"outputs: [{{name: mail, gateway: gateway1, send: incidents, {more}to: {{kind: mail, address: soc@example.org}}}}]\n"));
+
+    private List<DueReport> SendAll()
+    {
+        var sent = new List<DueReport>();
+        while (Due is { } due)
+        {
+            Assert.Null(Post(due, ReportOutcome.Sent));
+            sent.Add(due);
+        }
+
+        return sent;
+    }
+
+    private string? EditDashboard(string name, string? text, string who)
+    {
+        var version = _rig.State.Workspace.Current.Find(WorkspaceItemType.Dashboard, name)?.Version ?? 0;
+        var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, version, text);
+        return _rig.Order(DecisionKind.Workspace, who, edit.ToString());
+    }
 
     private string? Order(ReportEdit edit, string who = "operator") => _rig.Order(DecisionKind.Reports, who, edit.ToText());
 
