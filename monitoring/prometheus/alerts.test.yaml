@@ -41,6 +41,7 @@ tests:
       - {series: 'massif_archive_index_errors_total{domain="d", instance="core1", reason="other"}', values: 0x60}
       - {series: 'massif_archive_losses{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_reports_undelivered{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
       - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
       - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x60}
@@ -595,6 +596,22 @@ tests:
           - {labels: '{alertname="MassifOutputFallingBehind", domain="d", output="siem"}', value: 1}
       - expr: *firing
         eval_time: 30m
+        exp_samples: []
+
+  - name: a report is late until it is sent
+    interval: 1m
+    input_series:
+      - {series: 'massif_reports_undelivered{domain="d", instance="core1"}', values: 1x35 0x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 31m
+        exp_samples:
+          - {labels: '{alertname="MassifReportsUndelivered", domain="d"}', value: 1}
+      - expr: *firing
+        eval_time: 38m
         exp_samples: []
 
   - name: enforcer stuck

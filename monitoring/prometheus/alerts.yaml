@@ -460,6 +460,16 @@ groups:
           description: "{{ $value | humanize }} events are pending, and the backlog is growing."
           runbook: docs/operate/runbook.md#massifoutputfallingbehind
 
+      - alert: MassifReportsUndelivered
+        expr: max by (domain) (massif_reports_undelivered) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Scheduled reports are late or have failed"
+          description: "{{ $value }} reports are overdue, stopped or rejected."
+          runbook: docs/operate/runbook.md#massifreportsundelivered
+
   - name: massif-blocking
     rules:
       - alert: MassifEnforcerStuck

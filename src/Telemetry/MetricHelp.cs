@@ -313,6 +313,8 @@ public static class MetricHelp
             new("massif_output_records_total", Gateway, ["output"], "Records written since the output was created, across restarts."),
             new("massif_output_refused_records", Gateway, ["output"],
                 "Records that the destination rejected permanently and that have not been retried."),
+            new("massif_reports_undelivered", Core, [],
+                "Scheduled reports that are overdue or stopped, or whose last attempt has failed."),
             new("massif_reports_sent_total", Gateway, [], "Scheduled reports that a mail server has accepted."),
             new("massif_reports_failing", Gateway, [], "Scheduled reports that are due and whose last attempt has failed."),
             new("massif_reports_dropped_total", Gateway, ["reason"],
