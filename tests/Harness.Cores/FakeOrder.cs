@@ -71,6 +71,12 @@ public sealed class FakeOrder(DomainDescription domain)
         lock (_gate) return _test.OrderAt(decision, Now);
     }
 
+    /// <summary>Does the same at an agreed time.</summary>
+    public Rejection? Force(SignedText decision, DateTimeOffset time)
+    {
+        lock (_gate) return _test.Order(decision, time.ToUnixTimeSeconds());
+    }
+
     /// <summary>Orders events of an edge: what it reports of commands.</summary>
     public void Apply(in BatchHeader header, byte[] payload)
     {

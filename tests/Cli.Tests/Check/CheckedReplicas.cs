@@ -39,7 +39,7 @@ internal sealed class CheckedReplicas : IAsyncDisposable
     /// <summary>Gets whether all replicas had opened their feeds when the last line came. A later reader could miss its event.</summary>
     public bool WasFollowed { get; private set; }
 
-    public static async Task<CheckedReplicas> StartAsync(int featureLevel = FeatureLevels.Newest)
+    public static async Task<CheckedReplicas> StartAsync(int featureLevel = FeatureLevels.Newest, int gateways = 0)
     {
         var domain = new CheckedReplicas();
         using (var ports = new FreePorts())
@@ -47,6 +47,7 @@ internal sealed class CheckedReplicas : IAsyncDisposable
             Assert.Empty(DomainMaker.Create(domain.Home, new()
             {
                 FeatureLevel = featureLevel,
+                Gateways = gateways,
                 Relays = 0,
                 PathFaults = 0,
                 RulesText = ShippedRules.Text,

@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Integration.Tests.BadDays;
 using MimeKit;
 
 namespace Massif.Integration.Tests.Reports;
@@ -26,23 +27,26 @@ public sealed class ScheduledReportTests
         Assert.Contains("no mail output", (await it.TryAsync(search)).Error, StringComparison.Ordinal);
         await it.RunAsync("output", "add", "mail", "--to", "mail", "address=soc@example.org", $"server={server.Address}");
 
-        await it.RunAsync([.. search, "--format", "csv", "--at", "23:59"]);
+        await it.RunAsync([.. search, "--format", "csv", "--columns", "host.name,message", "--at", "23:59"]);
         await it.RunAsync("report", "send", "shop");
-        Assert.Contains(",'=1+1 <script>", AttachmentOf(0), StringComparison.Ordinal);
-        await it.RunAsync("report", "schedule", "all", "--dashboard", "overview", "--every", "month", "--output", "mail");
+        Assert.Matches(@"time,host.name,message\s+[^,]+,web-1,'=1\+1 <script>", AttachmentOf(0));
+        Assert.DoesNotContain("may be missing", Mails()[0].TextBody, StringComparison.Ordinal);
+        await it.RunAsync(
+            "report", "schedule", "all", "--dashboard", "overview", "--filter", "shop", "--every", "month", "--output", "mail");
         await it.RunAsync("report", "send", "all");
         Assert.Contains("web-1", AttachmentOf(1), StringComparison.Ordinal);
+        Assert.Contains("Filter: <code>shop</code>", AttachmentOf(1), StringComparison.Ordinal);
         await it.RunAsync("report", "rm", "all");
 
         // The earlier time makes yesterday's report due.
         server.IsDown = true;
         using var asReport = gateway!.For("report:shop");
-        Assert.Null(await asReport.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        Assert.Null(await asReport.QueryAsync(AssetApi.Get, Empty.Value, default));
         await it.RunAsync([.. search, "--at", "00:00"]);
         await it.PrintsAsync("try again later", "report", "ls");
-        Assert.NotNull(await asReport.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        Assert.NotNull(await asReport.QueryAsync(AssetApi.Get, Empty.Value, default));
         Assert.Null(await asReport.QueryAsync(DecisionApi.Users, Empty.Value, default));
-        Assert.Null(await gateway.QueryAsync(WorkspaceApi.Get, Empty.Value, default));
+        Assert.Null(await gateway.QueryAsync(AssetApi.Get, Empty.Value, default));
         gateway.Dispose();
         await it.StopHereAsync(Gateway);
         server.IsDown = false;
@@ -65,5 +69,46 @@ public sealed class ScheduledReportTests
         string AttachmentOf(int index) => Assert.IsType<TextPart>(Assert.Single(Mails()[index].Attachments)).Text;
 
         async Task<ReportStatus?> ReadAsync() => (await it.Client.QueryAsync(ReportApi.List, Empty.Value, default))?.Reports[0];
+    }
+
+    [Fact]
+    public async Task The_report_of_a_tenant_arrives_once_through_a_new_epoch_and_a_restore()
+    {
+        await using var server = new Mailbox { IsDown = true };
+        await using var rig = new RestoreRig(options => options with { Gateways = 1 });
+        var it = rig.It;
+        await it.StartAllHereAsync();
+        await it.ChangeAsync("tenant", "add", "acme");
+        await it.ChangeAsync("tenant", "set", "acme", "--output-network", "127.0.0.0/8", "--yes");
+        await rig.SendAsync("provider-only", 1);
+        await InAcmeAsync("output", "add", "mail", "--to", "mail", "address=soc@example.org", $"server={server.Address}");
+        await InAcmeAsync(
+            "report", "schedule", "all", "--search", "*", "--every", "month", "--format", "csv", "--output", "mail");
+        await rig.FailsAsync("try again later", "report", "send", "all", "--tenant", "acme");
+        await it.RunAsync("domain", "backup", rig.Backup);
+
+        await it.ChangeAsync("tenant", "add", "beta");
+        server.IsDown = false;
+        await WaitUntilRecordedAsync();
+        var attachment = Assert.IsType<TextPart>(Assert.Single(Assert.Single(Reports()).Attachments));
+        Assert.DoesNotContain("provider-only", attachment.Text, StringComparison.Ordinal);
+
+        // In the backup it is still due, but the gateway remembers it.
+        await rig.BackUpNodesAsync();
+        await rig.LoseAsync(rig.Nodes.FindAll(node => node.StartsWith("core", StringComparison.Ordinal)));
+        await it.RunAsync("domain", "restore", rig.Backup, "--yes");
+        it.ReadDescription();
+        await it.ReadyAsync(rig.Nodes);
+        await WaitUntilRecordedAsync();
+        Assert.Single(Reports());
+        await InAcmeAsync("report", "send", "all");
+        Assert.Equal(2, Reports().Count);
+
+        Task<string> InAcmeAsync(params string[] arguments) => it.RunAsync([.. arguments, "--tenant", "acme"]);
+
+        List<MimeMessage> Reports() =>
+            [.. server.Mails.Where(mail => mail.MessageId!.Contains(".report@", StringComparison.Ordinal))];
+
+        Task WaitUntilRecordedAsync() => it.PrintsAsync("\"last_sent\":\"", "report", "ls", "--json", "--tenant", "acme");
     }
 }

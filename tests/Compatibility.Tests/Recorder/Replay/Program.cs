@@ -21,6 +21,7 @@ var (checkout, output) = (args[0], args[1]);
     ("policies", PolicyScenario.Run),
     ("proposals", ProposalScenario.Run),
     ("renewals", RenewalScenario.Run),
+    ("reports", ReportScenario.Run),
     ("holds", HoldScenario.Run),
     ("rule-parts", RulePartScenario.Run),
     ("rules", RuleScenario.Run),

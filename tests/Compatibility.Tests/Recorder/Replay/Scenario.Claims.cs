@@ -11,7 +11,7 @@ internal sealed partial class Scenario
         .Where(counter => counter.Name.StartsWith("massif_posts_rejected_total") || counter.Name.StartsWith("massif_audit_claims_rejected"))
         .Sum(counter => counter.Value);
 
-    /// <summary>Orders a post of <c>core/ID</c> or <c>warden/ID</c>.</summary>
+    /// <summary>Orders a post of <c>core/ID</c>, <c>warden/ID</c> or <c>gateway/ID</c>.</summary>
     public string Post(string sender, string topic, object body, Outcome? wanted = Outcome.Applied, long skew = 0) => Submit(
         Claim.SignPost(Domain, sender, KeyOf(sender), Now.AddSeconds(1 + skew), topic, body as string ?? ApiJson.Write(body)).ToString(),
         wanted);
