@@ -16,7 +16,7 @@ public sealed class AccessTallyTests
         foreach (var core in new[] { "core/core0", "core/core1", "core/core2" })
             _tally.Add(new(Now, AuditAction.Read) { Claimant = core, Client = "operator/eve", User = "ann" }, Now);
         _tally.Add(new(Now, AuditAction.SignInFailed) { Claimant = "console/web", User = "ann" }, Now);
-        Assert.Equal(["ann 0 1", "eve 1 0"], _tally.ListPeople().Texts("who", "reads", "failed_sign_ins"));
+        Assert.Equal(["ann 0 1", "eve 1 0"], _tally.ListPeople().Texts("who", "other_reads", "failed_sign_ins"));
         Assert.Empty(_tally.ListUnconfirmed().Rows);
     }
 
@@ -30,9 +30,9 @@ public sealed class AccessTallyTests
         Read(3, "eve", "asked one core");
 
         var people = _tally.ListPeople();
-        Assert.Equal(["ann 1"], people.Texts("who", "reads"));
+        Assert.Equal(["ann 1"], people.Texts("who", "search_requests"));
         Assert.False(people.IsCut);
-        Assert.Equal(["ann where=real 1"], _tally.ListActions().Texts("who", "what", "count"));
+        Assert.Equal(["ann route=/v1/search where=real 1"], _tally.ListActions().Texts("who", "what", "count"));
         Assert.Equal(["core/core1 ann 6", "core/core3 eve 1"], _tally.ListUnconfirmed().Texts("claimed_by", "who", "count")[^2..]);
     }
 
@@ -49,14 +49,14 @@ public sealed class AccessTallyTests
         }
 
         var (people, actions) = (_tally.ListPeople(), _tally.ListActions());
-        Assert.Equal(Enumerable.Repeat("600", 25), people.Texts("reads"));
+        Assert.Equal(Enumerable.Repeat("600", 25), people.Texts("search_requests"));
         Assert.Equal(people.Texts("who"), actions.Texts("who").Distinct());
         Assert.Equal((false, true, true), (people.IsCut, actions.IsCut, actions.IsExcerpt));
     }
 
     private void Read(int core, string who, string where)
     {
-        var details = new Dictionary<string, string> { ["where"] = where };
+        var details = new Dictionary<string, string> { ["route"] = "/v1/search", ["where"] = where };
         _tally.Add(new(Now, AuditAction.Read) { Claimant = $"core/core{core}", Client = $"operator/{who}", Details = details }, Now);
     }
 }

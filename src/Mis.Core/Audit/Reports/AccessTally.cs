@@ -12,6 +12,7 @@ namespace Massif.Mis.Core.Audit.Reports;
 internal sealed class AccessTally(DomainTenant tenant, Votes votes)
 {
     private const string Denied = "denied", Decided = "decided", Provider = "(the provider, or a removed key)";
+    private const string SearchRequest = "search_request";
     private const string Ledger = ""; // The claimant of decisions.
     private const int MaxConsoleEntries = 100_000; // Of all consoles together, which bounds the memory however many there are.
     private const int MaxUnconfirmedRows = 100; // Of each core.
@@ -35,7 +36,9 @@ internal sealed class AccessTally(DomainTenant tenant, Votes votes)
         var who = record.Client?.Split('/', 2) is [DomainTrust.OperatorRole, var id] ? id : record.User ?? record.Client ?? "(unknown)";
         var what = string.Join(' ', Described.Where(details.ContainsKey).Select(name => $"{name}={details[name]}"));
         if (!isOwn) (who, what) = (Provider, "");
-        if (record.Action != AuditAction.Omitted) Add(claimant, new(who, isDenied ? Denied : record.Action, what), time, 1);
+        var isSearch = details.GetValueOrDefault("route") == SearchApi.Search.Path && record.Action == AuditAction.Read;
+        var done = isDenied ? Denied : isSearch ? SearchRequest : record.Action;
+        if (record.Action != AuditAction.Omitted) Add(claimant, new(who, done, what), time, 1);
         foreach (var (action, count) in record.Counts ?? new Dictionary<string, long>())
             Add(claimant, new(who, action == AuditAction.SignInFailed ? action : AuditAction.Omitted), time, count);
     }
@@ -45,15 +48,15 @@ internal sealed class AccessTally(DomainTenant tenant, Votes votes)
     /// <summary>Lists the totals of each person.</summary>
     public AuditTable ListPeople()
     {
-        var table = new AuditTable(
-            "people", "People and keys", "who sign_ins failed_sign_ins searches exports reads denied unrecorded decisions first last");
+        var table = new AuditTable("people", "People and keys", "who sign_ins failed_sign_ins console_searches console_exports "
+            + "search_requests other_reads denied unrecorded decisions first last");
         foreach (var own in Confirm(claimed => claimed.Totals).GroupBy(one => one.Key.Who))
         {
             table.IsCut |= own.Key == ClaimedActions.Others;
             table.Add(
                 own.Key, Sum(AuditAction.SignIn), Sum(AuditAction.SignInFailed), Sum(AuditAction.Search),
-                Sum(AuditAction.Export) + Sum(AuditAction.Proof), Sum(AuditAction.Read), Sum(Denied), Sum(AuditAction.Omitted),
-                Sum(Decided), own.Min(one => one.Value.First), own.Max(one => one.Value.Last));
+                Sum(AuditAction.Export) + Sum(AuditAction.Proof), Sum(SearchRequest), Sum(AuditAction.Read), Sum(Denied),
+                Sum(AuditAction.Omitted), Sum(Decided), own.Min(one => one.Value.First), own.Max(one => one.Value.Last));
 
             long Sum(string action) => own.Where(one => one.Key.Action == action).Sum(one => one.Value.Count);
         }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using static System.FormattableString;
 
 namespace Massif.Mis.Core.Audit.Reports;
 
@@ -26,7 +27,7 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
             // An exception or a quota can have held back the first revisions.
             var isNew = alarm.GetProperty("revision").GetInt32() == 1 || alarm.GetProperty("first").GetDateTimeOffset() >= scope.Since;
             if (!isNew || !scope.Contains(time)) return;
-            var about = string.Join(' ', alarm.GetProperty("key").EnumerateObject().Select(field => $"{field.Name}={field.Value}"));
+            var about = string.Join(' ', FieldsOf(alarm, "key").Concat(FieldsOf(alarm, "related")));
             if (BuiltInRule.All.Any(rule => rule.Id == TextOf("rule"))) Outages.Add(time, TextOf("title"), about);
             _isCut |= _alarms.Count == MaxAlarms;
             if (_isCut) return;
@@ -102,7 +103,7 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
         foreach (var one in all)
         {
             list.Add(
-                one.Id, one.Worst.Title, YamlMap.Word(one.Worst.Severity), one.Alarms.Count, one.Raised, YamlMap.Word(one.State),
+                one.Id, one.Title, YamlMap.Word(one.Worst.Severity), one.Alarms.Count, one.Raised, YamlMap.Word(one.State),
                 one.ToAcknowledge, one.Acknowledged?.By, one.ToClose, one.Closed?.By, one.Verdicts);
         }
 
@@ -110,6 +111,9 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
         foreach (var table in tables) table.IsCut |= _isCut;
         return tables;
     }
+
+    private static IEnumerable<string> FieldsOf(JsonElement alarm, string name) =>
+        alarm.TryGetProperty(name, out var fields) ? fields.EnumerateObject().Select(field => $"{field.Name}={field.Value}") : [];
 
     private static (TimeSpan? Median, TimeSpan? Longest) Spread(IEnumerable<TimeSpan?> spans) =>
         spans.OfType<TimeSpan>().Order().ToList() is [.., var longest] sorted ? (sorted[sorted.Count / 2], longest) : (null, null);
@@ -153,6 +157,9 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
     private sealed record Case(string Id, List<Handled> Alarms)
     {
         public Handled Worst { get; } = Alarms.MaxBy(alarm => alarm.Severity)!;
+
+        /// <summary>Gets a title that does not blame the subject of one alarm for all of them.</summary>
+        public string Title => Alarms.Count == 1 ? Worst.Title : Invariant($"{Alarms.Count} alarms, among them {Worst.Title}");
 
         public DateTimeOffset Raised { get; } = Alarms.Min(alarm => alarm.Raised);
 

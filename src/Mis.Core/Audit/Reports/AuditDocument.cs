@@ -26,13 +26,16 @@ internal sealed record AuditDocument(AuditSummary Summary, IReadOnlyList<AuditPa
         <html lang="en"><head><meta charset="utf-8"><title>Audit report</title>
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
         <style>
-        body { max-width: 1200px; margin: auto; padding: 20px; font: 13px/1.45 system-ui, sans-serif; overflow-wrap: anywhere; }
+        body { max-width: 1400px; margin: auto; padding: 20px; font: 13px/1.45 system-ui, sans-serif; }
+        .long { min-width: 16em; overflow-wrap: anywhere; } .short { white-space: nowrap; }
         table { width: 100%; border-collapse: collapse; } tr { break-inside: avoid; } h2, h3 { break-after: avoid; }
         th, td { padding: 3px 10px 3px 0; border-top: 1px solid #dde1e7; text-align: left; vertical-align: top; }
         .missing { color: #b3261e; font-weight: 600; }
         </style></head><body>
 
         """;
+
+    private const int MaxShortCell = 26; // Times, IDs and most names stay on one line.
 
     private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
 
@@ -75,12 +78,13 @@ internal sealed record AuditDocument(AuditSummary Summary, IReadOnlyList<AuditPa
             else if (table.Rows.Count == 0) Add("p", "None recorded.");
             if (table.Rows.Count == 0) return;
             html.Append("<table><thead><tr>");
-            foreach (var column in table.Columns) Add("th", char.ToUpperInvariant(column[0]) + column[1..].Replace('_', ' '));
+            foreach (var column in table.Columns) Add("th", HeadingOf(column));
             html.Append("</tr></thead>");
             foreach (var row in table.Rows)
             {
                 html.Append("<tr>");
-                foreach (var cell in row.Values) Add("td", Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "");
+                foreach (var text in row.Values.Select(TextOf))
+                    Add("td", text, text.Length > MaxShortCell ? " class=long" : " class=short");
                 html.Append("</tr>");
             }
 
@@ -90,4 +94,17 @@ internal sealed record AuditDocument(AuditSummary Summary, IReadOnlyList<AuditPa
         void Add(string tag, string text, string attributes = "") =>
             html.Append(CultureInfo.InvariantCulture, $"<{tag}{attributes}>{HtmlEncoder.Default.Encode(text)}</{tag}>\n");
     }
+
+    private static string HeadingOf(string column)
+    {
+        var words = column.Replace("sign_in", "sign-in", StringComparison.Ordinal).Replace('_', ' ');
+        return column == "id" ? "ID" : char.ToUpperInvariant(words[0]) + words[1..];
+    }
+
+    private static string TextOf(object? cell) => cell switch
+    {
+        true => "yes",
+        false => "no",
+        _ => Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "",
+    };
 }

@@ -34,9 +34,9 @@ internal static class AuditParts
             new(
                 "access", "4. Who read and changed what",
                 "Changes are signed decisions. Sign-ins and reads in Massif are claims of the consoles and cores that served them. "
-                + "Reads are requests that f + 1 cores recorded, and one search can make several. What fewer cores recorded may be "
-                + "invented. Unrecorded actions were only counted, during a flood. Lists and status queries are left out. Times are "
-                + "those of ordering.",
+                + "Search requests and other reads are what f + 1 cores recorded from any client; what fewer recorded may be invented. "
+                + "A search or export on the command line appears only there, and can make several requests. Unrecorded actions were "
+                + "only counted, during a flood. Lists and status queries are left out. Times are those of ordering.",
                 "8.15 (logging the use of logs) and 8.32 (changes)",
                 "10.2.1.2 (administrators' actions), 10.2.1.3 (access to logs), 10.2.1.4 (failed access) and 10.2.1.5 (accounts)",
                 "3.2.3 (privileged access) and 3.2.5 (protecting logs)",

@@ -28,7 +28,7 @@ internal sealed class EventFigures(ReportScope scope)
 
     public AuditTable QuietHours { get; } = new("quiet_hours", "Whole hours without an event from any source", "since until hours");
 
-    public AuditTable Reports { get; } = new("reports", "Totals of the following reports", "action reports events_lost");
+    public AuditTable Reports { get; } = new("reports", "What edges and agents reported, in total", "action reports events_lost");
 
     public AuditTable Silences { get; } = ListOf("silences", "Sources, agents and collectors that fell silent or resumed");
 
