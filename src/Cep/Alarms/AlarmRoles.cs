@@ -16,6 +16,12 @@ public static class AlarmRoles
     public static AlarmKeyField? TargetOf(IReadOnlyList<AlarmKeyField> fields) =>
         Find(fields, "destination.ip", "destination.domain", "host.name");
 
+    /// <summary>Returns the account of the event that raised a critical alarm whose key names a source, but no account.</summary>
+    /// <remarks>Such an alarm is a break-in. Lesser ones count attempts, and the account of one attempt would mislead.</remarks>
+    public static AlarmKeyField? EnteredAccountOf(
+        AlarmSeverity severity, IReadOnlyList<AlarmKeyField> key, IReadOnlyList<AlarmKeyField> related) =>
+        severity == AlarmSeverity.Critical && SourceOf(key) is not null && UserOf(key) is null ? ActorOf(related) : null;
+
     private static AlarmKeyField? Find(IReadOnlyList<AlarmKeyField> fields, params ReadOnlySpan<string> names)
     {
         foreach (var name in names)

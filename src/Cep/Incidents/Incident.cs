@@ -28,6 +28,10 @@ public sealed record IncidentAlarm(
     [JsonIgnore] // The notifier stores this record, and uses only the key.
     public AlarmKeyField? Target { get; init; }
 
+    /// <summary>Gets the account of a break-in; see <see cref="AlarmRoles.EnteredAccountOf"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AlarmKeyField? Account { get; init; }
+
     /// <summary>Gets the ID of the incident into which the cores have put it; null below feature level 3.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Incident { get; init; }
@@ -36,9 +40,15 @@ public sealed record IncidentAlarm(
     [JsonIgnore]
     public IReadOnlyList<EntityLink> Links { get; init; } = [];
 
-    /// <summary>Gets the key and the target.</summary>
+    /// <summary>Gets the key, the account and the target.</summary>
     [JsonIgnore]
-    public IReadOnlyList<AlarmKeyField> Fields => Target is { } target ? [.. Key, target] : Key;
+    public IReadOnlyList<AlarmKeyField> Fields => (Account, Target) switch
+    {
+        ({ } account, { } target) => [.. Key, account, target],
+        ({ } account, null) => [.. Key, account],
+        (null, { } target) => [.. Key, target],
+        _ => Key,
+    };
 }
 
 /// <summary>Alarms that probably belong to one attack. Times are nanoseconds since 1970 UTC.</summary>

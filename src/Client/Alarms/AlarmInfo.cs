@@ -48,6 +48,9 @@ public sealed record AlarmInfo
     /// <summary>Gets the attacked machine, if the key names none.</summary>
     public AlarmKeyField? Target { get; init; }
 
+    /// <inheritdoc cref="Alarm.Related"/>
+    public IReadOnlyList<AlarmKeyField> Related { get; init; } = [];
+
     /// <summary>Gets the indicator lists that matched, separated by commas; empty if none did.</summary>
     public string Lists { get; init; } = "";
 
@@ -105,6 +108,7 @@ public sealed record AlarmInfo
             Channels = alarm.Channels,
             Key = [.. alarm.Key],
             Target = alarm.Target is { } target ? new(target.Field, target.Value) : null,
+            Related = [.. (alarm.Related ?? []).Select(field => new AlarmKeyField(field.Key, field.Value))],
             Process = alarm.Process is { } found && ProcessFinding.KindOf(found.Kind) is { } kind
                 ? new(kind, found.Goal, found.Steps, found.Withdrawn, found.CameTrue, found.Activity)
                 : null,

@@ -74,19 +74,18 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
         _ => 0,
     };
 
-    private static IncidentAlarm AlarmOf(AlarmInfo alarm, RuleFacts rules) => new(
-        alarm.Id,
-        alarm.Rule,
-        alarm.Title,
-        Enum.TryParse<AlarmSeverity>(alarm.Severity, ignoreCase: true, out var severity) ? severity : AlarmSeverity.Medium,
-        [.. alarm.Key.Select(field => new AlarmKeyField(field.Key, field.Value))],
-        AlarmInfo.TimeOf(alarm.First),
-        AlarmInfo.TimeOf(alarm.Last),
-        alarm.Count)
+    private static IncidentAlarm AlarmOf(AlarmInfo alarm, RuleFacts rules)
     {
-        Techniques = rules.Of(alarm.Rule).Techniques,
-        Target = alarm.Target,
-        Incident = alarm.Incident,
-        Links = alarm.Links,
-    };
+        var severity = Enum.TryParse<AlarmSeverity>(alarm.Severity, ignoreCase: true, out var known) ? known : AlarmSeverity.Medium;
+        AlarmKeyField[] key = [.. alarm.Key.Select(field => new AlarmKeyField(field.Key, field.Value))];
+        var (first, last) = (AlarmInfo.TimeOf(alarm.First), AlarmInfo.TimeOf(alarm.Last));
+        return new(alarm.Id, alarm.Rule, alarm.Title, severity, key, first, last, alarm.Count)
+        {
+            Techniques = rules.Of(alarm.Rule).Techniques,
+            Target = alarm.Target,
+            Account = AlarmRoles.EnteredAccountOf(severity, key, alarm.Related),
+            Incident = alarm.Incident,
+            Links = alarm.Links,
+        };
+    }
 }

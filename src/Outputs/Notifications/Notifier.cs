@@ -74,6 +74,7 @@ internal sealed class Notifier
         Description = alarm.Description,
         Author = alarm.Author.Length > 0 ? alarm.Author : null,
         Target = alarm.Target,
+        Account = AlarmRoles.EnteredAccountOf(alarm.Severity, alarm.Key, alarm.Related),
         Incident = alarm.Incident?.ToString(),
     };
 

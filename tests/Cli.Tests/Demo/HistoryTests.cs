@@ -37,12 +37,7 @@ public sealed class HistoryTests
     {
         var rig = new IncidentRig(DemoDomain.Rules) { Replays = true, Probes = new(ProbeSet.Standard, [], "edge1", new()) };
         rig.Send(new DemoHistory(1, End).Lines().Where(line => line.Time > End.AddHours(-10)).Select(line => line.Text));
-        var alarms = rig.Alarms.ConvertAll(alarm =>
-        {
-            var bytes = new ArrayBufferWriter<byte>();
-            using (var json = new Utf8JsonWriter(bytes)) AlarmJson.Write(json, alarm, _ => true);
-            return AlarmInfo.Parse(Encoding.UTF8.GetString(bytes.WrittenSpan));
-        });
+        var alarms = rig.Alarms.ConvertAll(AsReceived);
 
         var incident = Assert.Single(IncidentInfo.Join(alarms, RuleFacts.None, Cep.Assets.None), new AlarmFilter("web-2").Holds);
         var rules = incident.Alarms.Select(alarm => alarm.Rule).ToList();
@@ -65,5 +60,25 @@ public sealed class HistoryTests
     {
         DemoRequest[] requests = [new(), new() { Plain = true }, new() { Plain = true, Stay = true }, new() { Live = true }];
         Assert.Equal([7, 0, 7, 0], requests.Select(request => request.HistoryDays));
+    }
+
+    [Fact]
+    public void A_login_after_guessing_names_the_account_that_was_entered_and_none_that_was_only_tried()
+    {
+        const string Sshd = "<38>Dec  1 10:00:00 vpn-1 sshd[1]:", From = "from 203.0.113.77 port 5 ssh2";
+        var rig = new IncidentRig(DemoDomain.Rules);
+        rig.Send([.. Enumerable.Repeat($"{Sshd} Failed password for carol {From}", 6), $"{Sshd} Accepted password for dave {From}"]);
+
+        var incident = Assert.Single(IncidentInfo.Join(rig.Alarms.ConvertAll(AsReceived), RuleFacts.None, Cep.Assets.None));
+        Assert.StartsWith("203.0.113.77, dave and vpn-1: Successful login", incident.Title, StringComparison.Ordinal);
+        Assert.Equal("dave", Assert.Single(incident.Entities, entity => entity.Field == "user.name").Value);
+        Assert.True(new AlarmFilter("dave").Holds(incident with { Title = "" }));
+    }
+
+    private static AlarmInfo AsReceived(Alarm alarm)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes)) AlarmJson.Write(json, alarm, _ => true);
+        return AlarmInfo.Parse(Encoding.UTF8.GetString(bytes.WrittenSpan));
     }
 }

@@ -120,7 +120,7 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
         var ticket = Resolve(incident);
         if (ticket.Alarms.Count == 0) ticket.Arrived = Now;
         ticket.Alarms.RemoveAll(known => known.Id == alarm.Id);
-        ticket.Alarms.Add(alarm with { Key = alarm.Fields, Target = null }); // The target is not stored.
+        ticket.Alarms.Add(alarm with { Key = alarm.Fields, Account = null, Target = null }); // The target is not stored.
         ticket.Seen = time;
         if (ticket.Key is null || ticket.HasGrown || ticket.Lacks(alarm) || alarm.Severity > ticket.ShownSeverity) Schedule(ticket);
         return null;
