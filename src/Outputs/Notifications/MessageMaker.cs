@@ -55,7 +55,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         {
             var title = SafeText.Of(alarm.Title, TitleMax) + (incident.Alarms.Count > 1 ? DetailsOf(alarm) : "");
             var credit = SafeText.CreditOf(alarm);
-            text.Append(CultureInfo.InvariantCulture, $"  {TimeOf(alarm.First)}  {title}, {Times(alarm.Count)}{credit}\n");
+            text.Append(CultureInfo.InvariantCulture, $"  {TimeOf(alarm.First)}  {title}{CountOf(alarm)}{credit}\n");
         }
 
         if (incident.Alarms.Count > AlarmsListedMax)
@@ -215,7 +215,8 @@ internal sealed class MessageMaker(string output, Uri? console)
 
     private static string Number(double number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Times(double count) => count == 1 ? "once" : $"{Number(count)} times";
+    // A rule counts events or values, or adds them up. That is not how often the thing in its title happened.
+    private static string CountOf(IncidentAlarm alarm) => alarm.Count == 1 ? "" : $", the rule counted {Number(alarm.Count)}";
 
     private static string Count(long count, string what) => $"{Number(count)} {what}{(count == 1 ? "" : "s")}";
 

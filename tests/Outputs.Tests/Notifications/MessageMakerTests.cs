@@ -41,4 +41,31 @@ public sealed class MessageMakerTests
         var message = new MessageMaker("night", null).Of(Incidents.Join([alarm], Assets.None)[0], [], IncidentNews.IsNew, 0, null);
         Assert.Contains(" (rule by Ann Example)\n", message.Text, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_break_in_names_the_account_after_a_restart_and_does_not_count_logins()
+    {
+        var rule = new RuleDefinition
+        {
+            Id = "break-in",
+            Version = 1,
+            Title = "Login after guessing",
+            Severity = AlarmSeverity.Critical,
+            Where = "exists source.ip",
+            Key = ["source.ip"],
+            Threshold = 6,
+            WindowSeconds = 60,
+            CloseSeconds = 60,
+        };
+        var maker = new MessageMaker("night", null);
+        var notifier = new Notifier(maker, new(), new());
+        var alarm = Samples.Alarm(rule, [.. Enumerable.Repeat(Samples.FailedLogin, 6)]);
+        notifier.Add(alarm.In(alarm.Id, [new("user.name", "dave")], []), Samples.Received, Samples.Received);
+
+        var restarted = new Notifier(maker, new(), NotifierState.FromJson(notifier.State.ToJson())!);
+        var message = restarted.Next(Samples.Received + 60_000_000_000)!;
+        Assert.EndsWith(" and dave: Login after guessing", message.Subject, StringComparison.Ordinal);
+        Assert.Contains("dave (user.name)", message.Text, StringComparison.Ordinal);
+        Assert.Contains("Login after guessing, the rule counted 6\n", message.Text, StringComparison.Ordinal);
+    }
 }

@@ -286,7 +286,7 @@ public sealed class NotifierTests
         Add("a1", "10.0.0.1", AlarmSeverity.Medium, count: 900);
         var second = Sent();
         Assert.Equal(first!.Id, second.Id);
-        Assert.Contains("900 times", second.Text, StringComparison.Ordinal);
+        Assert.Contains("the rule counted 900", second.Text, StringComparison.Ordinal);
     }
 
     [Fact]
