@@ -59,7 +59,7 @@ internal static class AlarmChoice
     public static Option<AlarmFilter?> AboutOption() => new("--about")
     {
         Description = "Show only entries that concern this host, user, address, network (such as 10.0.0.0/24), or rule. Names match by " +
-            "substring. An alarm matches by its key, and an incident also by the names of its targets.",
+            "substring. An alarm matches by its key. An incident also matches by the names of its targets, and by each word separately.",
         HelpName = "TEXT",
         CustomParser = result => new(result.Tokens[0].Value),
     };

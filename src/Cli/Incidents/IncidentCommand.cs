@@ -72,7 +72,7 @@ internal static class IncidentCommand
             var shown = listed.FindAll(one => parse.GetValue(all) || one.Info.NeedsWork);
             if (parse.GetValue(json)) shown.ForEach(one => IncidentView.PrintJson(parse, [one.Info], one.Known));
             else if (shown.Count > 0) IncidentView.PrintList(parse, shown);
-            else if (errors.Count == 0) IncidentView.PrintNone(parse, tenants);
+            else if (errors.Count == 0) IncidentView.PrintNone(parse, tenants, listed.Count);
             if (listed.Count > shown.Count)
             {
                 await parse.InvocationConfiguration.Error.WriteLineAsync(string.Create(

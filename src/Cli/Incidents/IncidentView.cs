@@ -17,8 +17,12 @@ internal static partial class IncidentView
     private const long Second = 1_000_000_000;
 
     /// <summary>Prints why there is no table.</summary>
-    public static void PrintNone(ParseResult parse, IEnumerable<KnownIncidents> tenants) => parse.InvocationConfiguration.Output
-        .WriteLine(tenants.All(known => known.Incidents.Count == 0) ? "No incidents." : "No open incidents.");
+    public static void PrintNone(ParseResult parse, IEnumerable<KnownIncidents> tenants, int matches)
+    {
+        var all = tenants.Sum(known => known.Incidents.Count);
+        var open = matches > 0 ? "open " : "";
+        parse.InvocationConfiguration.Output.WriteLine($"No {open}incidents{(matches < all ? " match" : "")}.");
+    }
 
     /// <summary>Prints a table of incidents, each with what is known of its tenant.</summary>
     public static void PrintList(ParseResult parse, IEnumerable<(IncidentInfo Info, KnownIncidents Known)> incidents)

@@ -8,6 +8,7 @@ public sealed class AlarmFilter
 {
     private readonly string _about;
     private readonly AssetNetwork? _network;
+    private readonly AlarmFilter[] _words; // Empty unless there are several.
 
     /// <summary>Makes the filter.</summary>
     /// <param name="about">
@@ -19,6 +20,8 @@ public sealed class AlarmFilter
         ArgumentNullException.ThrowIfNull(about);
         _about = about.Trim();
         _network = AssetNetwork.TryParse(_about, out var network) ? network : null;
+        var words = _about.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        _words = words.Length > 1 ? [.. words.Distinct().Select(word => new AlarmFilter(word))] : [];
     }
 
     /// <summary>Gets whether a name also matches targets. Scripts that close the alarms of a scanner must not get those.</summary>
@@ -37,10 +40,12 @@ public sealed class AlarmFilter
         return Holds(alarm.Rule, alarm.Title, alarm.Target is { } target && MatchesTargets ? [.. key, target] : [.. key], links);
     }
 
-    /// <summary>Returns whether the title or an alarm of an incident is about it. A name always matches targets.</summary>
+    /// <summary>Returns whether the title or an alarm of an incident is about it, or about each of its words.</summary>
+    /// <remarks>A name always matches targets.</remarks>
     public bool Holds(Incident incident)
     {
         ArgumentNullException.ThrowIfNull(incident);
+        if (_words.Length > 0 && Array.TrueForAll(_words, word => word.Holds(incident))) return true;
         if (_network is null && incident.Title.Contains(_about, StringComparison.OrdinalIgnoreCase)) return true;
         return incident.Alarms.Any(alarm => Holds(alarm.Rule, alarm.Title, _network is null ? alarm.Fields : alarm.Key, alarm.Links));
     }

@@ -68,7 +68,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Empty(await ListAsync("--about", "192.0.2.3"));
         Assert.Empty(await ListAsync("--severity", "critical"));
         Assert.Contains("192.0.2.2", (await DoAsync("incident", "ls", "--about", "192.0.2.2")).Output, StringComparison.Ordinal);
-        Assert.Equal("No open incidents.\n", (await DoAsync("incident", "ls", "--severity", "critical")).Output);
+        Assert.Equal("No incidents match.\n", (await DoAsync("incident", "ls", "--severity", "critical")).Output);
     }
 
     [Fact]

@@ -39,7 +39,23 @@ public sealed class IncidentCommandTests : OperatorCommands
         Assert.Contains("198.51.100.2: Failed logins", table, StringComparison.Ordinal);
         Assert.Equal("Closed or snoozed incidents that are not listed: 1. List them: --all\n", error);
         Assert.Contains("  closed  ", (await DoAsync("incident", "ls", "--all")).Output, StringComparison.Ordinal);
-        Assert.Equal("No open incidents.\n", (await DoAsync("incident", "ls", "--since", "1d")).Output);
+        Assert.Equal("No incidents match.\n", (await DoAsync("incident", "ls", "--since", "1d")).Output);
+        Assert.Equal("No incidents match.\n", (await DoAsync("incident", "ls", "--owner", "nobdy")).Output);
+        Assert.Equal("No open incidents match.\n", (await DoAsync("incident", "ls", "--about", "192.0.2.1")).Output);
+    }
+
+    [Theory]
+    [InlineData("192.0.2.1 web-1", true)]
+    [InlineData("logins  WEB-1 192.0.2.0/24", true)]
+    [InlineData("192.0.2.1 web-2", false)]
+    [InlineData("192.0.2.11 web-1", false)]
+    public async Task Each_word_of_a_filter_must_match(string about, bool isListed)
+    {
+        var order = new FakeOrder(Configs[0].Domain);
+        foreach (var replica in Replicas) replica.Order = order;
+        Deliver(1, FakeReplica.Logins(10, 2, "192.0.2.1", host: "web-1"));
+        var (_, output, _) = await DoAsync("incident", "ls", "--about", about);
+        Assert.Contains(isListed ? "192.0.2.1 and web-1: " : "No incidents match.", output, StringComparison.Ordinal);
     }
 
     [Fact]
