@@ -100,8 +100,9 @@ internal sealed class ToolAnswer
 
         _hasCutValues |= added.Exists(json => json.IsCut);
         AddMember(name, $"[{string.Join(',', added)}]", bytes);
-        if (reason is not null)
-            Say(Invariant($"The answer was cut (truncated) at {reason}: it has {added.Count} {name}, and there are more. {advice}"));
+        if (reason is null) return;
+        var count = added.Count == 1 ? "1 row" : Invariant($"{added.Count} rows");
+        Say($"The answer was cut (truncated) at {reason}: \"{name}\" has {count}, and there are more. {advice}");
     }
 
     /// <summary>Returns the text. Its markers have a code that no earlier text can know.</summary>

@@ -31,7 +31,7 @@ internal sealed class ToolCall
         }
 
         if (tool.Parameters.FirstOrDefault(one => one.IsRequired && this[one.Name] is null) is { } missing)
-            throw Failure.Invalid($"{missing.Name}: is missing.");
+            throw Failure.Invalid($"The argument '{missing.Name}' is required.");
     }
 
     public string Tool { get; }

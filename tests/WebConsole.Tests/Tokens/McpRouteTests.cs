@@ -70,6 +70,8 @@ public sealed partial class McpRouteTests : IAsyncLifetime, IDisposable
             await AssertCutAsync("* | eval n = 1 | table n", ToolCall.RowsMax, ("limit", limit));
         await AssertCutAsync("* | head 1000000000 | table host.name", ToolCall.RowsDefault);
         await AssertCutAsync("* | sort 1000000000 host.name | head 999999 | table host.name", ToolCall.RowsDefault);
+        Assert.Contains("\"events\" has 1 row,", (await SearchAsync("*", ("limit", 1))).Said, StringComparison.Ordinal);
+        Assert.Contains("The argument 'query' is required.", await FailAsync(_client, "search"), StringComparison.Ordinal);
         Assert.Contains("size limit", (await SearchAsync("*", ("limit", 1_000))).Said, StringComparison.Ordinal);
 
         var (_, data) = await SearchAsync("* | head 600 | eval text = \"| head 1000000000 \" | stats count() as n by text");
