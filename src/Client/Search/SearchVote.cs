@@ -45,7 +45,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
         ReplicaStatus[] states = [.. ranges.Select((one, i) => SearchReply.StatusOf(replicas[i], one.Failure))];
         if (claims.Length < options.OneCorrect)
-            return new(null, new(0, 0), states, $"{options.TooFew()} have an archive available");
+        {
+            var lack = ranges.Count(one => one.Responded) < options.OneCorrect ? "responded" : "have an archive available";
+            return new(null, new(0, 0), states, $"{options.TooFew()} {lack}");
+        }
 
         var answer = default(SearchAnswer);
         var plan = SlicePlan.From(claims.Select(claim => claim.Cuts), options);

@@ -162,6 +162,14 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Stopped_cores_are_not_mistaken_for_cores_without_an_archive()
+    {
+        for (var i = 0; i < 4; i++) await _replicas.StopAsync(i);
+        var answer = await _client.SearchAsync(new() { Kind = SearchKind.Count }, default);
+        Assert.Equal("fewer than 2 cores responded", answer.Error);
+    }
+
+    [Fact]
     public async Task Two_archives_are_enough_and_one_is_not()
     {
         _replicas.Deliver(1, FakeReplica.Logins(0, 1));
