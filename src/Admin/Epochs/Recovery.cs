@@ -28,6 +28,9 @@ internal static class Recovery
     /// <summary>What to do if too few cores stay to confirm a restart to agents.</summary>
     public const string AgentAdvice = "On each enrolled agent, copy domain.yaml to the file that its log names, and restart it.";
 
+    /// <summary>What to add to the advice to copy the description to nodes by hand.</summary>
+    public static readonly string WardenAdvice = $"On a machine that has {StartWardenFiles.HomeOf("ID")}, copy it there too.";
+
     private const int Tries = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -109,7 +112,7 @@ internal static class Recovery
         if (delivery.IsFollowed) return note;
         var alone = string.Join(" and ", delivery.Staying.DefaultIfEmpty("the new cores"));
         return $"{note} The other nodes do not follow {alone} alone: copy domain.yaml from the directory of each under nodes to " +
-            $"its machine, and restart it. {AgentAdvice}";
+            $"its machine, and restart it. {WardenAdvice} {AgentAdvice}";
     }
 
     private static void RequireRestartable(DomainSession session, IReadOnlyList<CoreAnswer> answers, RecoveryOptions options)

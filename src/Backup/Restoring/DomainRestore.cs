@@ -163,7 +163,11 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             if (replaced.Length > 0) session.Say($"Start {string.Join(", ", replaced)} from {Path.Combine(session.Home, "nodes")}.");
             if (replaced.Length > 0) session.Say("First repeat the changes that were made to node.yaml on their old machines.");
             if (!delivery.IsFollowed && next.Members.Any(node => node.Since < next.Epoch && node.Role != NodeRole.Core))
+            {
                 session.Say($"Copy {session.DescriptionFile} into the directory of each node that keeps its keys, and restart it.");
+                session.Say(Recovery.WardenAdvice);
+            }
+
             if (!delivery.IsFollowed && !backup.State.Fleet.Roster.Agents.IsEmpty) session.Say(Recovery.AgentAdvice);
             if (delivery.Staying.Count < next.Quorums.Available)
                 throw Failure.NotDone("The restore is not finished. When the new cores are running, run this command again.");

@@ -123,7 +123,8 @@ public sealed class RecoveryTests : IAsyncLifetime
     {
         string[] lost = ["core2", "core3", "core4"];
         foreach (var id in lost) await It.StopHereAsync(id);
-        await RecoveredAsync([.. lost.SelectMany(id => new[] { "--lost", id }), "--state", "core1"]);
+        var advice = await RecoveredAsync([.. lost.SelectMany(id => new[] { "--lost", id }), "--state", "core1"]);
+        Assert.Contains("/etc/massif/start-wardens/ID", advice, StringComparison.Ordinal);
         await It.StartHereAsync(lost);
         await It.ReadyAsync(It.Cores);
         var (_, health) = await It.AskAsync("edge1", "readyz");
