@@ -26,6 +26,9 @@ public sealed class ReportMailTests
         Assert.StartsWith("Requests: 3", mail.TextBody, StringComparison.Ordinal);
         server.Unknown = ["boss"];
         Assert.Contains("boss@example.org", await SendAsync(), StringComparison.Ordinal);
+        server.Unknown = [];
+        server.Deferred = ["boss"];
+        Assert.Matches("^The report was sent, but .* only deferred.*: boss@example.org", await SendAsync());
         server.Takes = _ => false;
         Assert.Contains("rejected the report", await SendAsync(), StringComparison.Ordinal);
 

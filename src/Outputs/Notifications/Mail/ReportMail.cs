@@ -109,6 +109,10 @@ public static class ReportMail
 
     private static string DescribeRejection(string reason) => $"The mail server rejected the report: {reason}";
 
-    private static string? DescribeRefusals(List<RefusedRecipient> refused) =>
-        refused.Count == 0 ? null : $"The report was sent, but some recipients were rejected: {string.Join("; ", refused)}";
+    private static string? DescribeRefusals(List<RefusedRecipient> refused)
+    {
+        var groups = refused.GroupBy(recipient => recipient.IsTemporary).Select(same =>
+            $"some recipients were {(same.Key ? "only deferred, and are not tried again" : "rejected")}: {string.Join("; ", same)}");
+        return refused.Count == 0 ? null : $"The report was sent, but {string.Join(", and ", groups)}";
+    }
 }
