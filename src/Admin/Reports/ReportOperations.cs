@@ -66,6 +66,20 @@ internal static class ReportOperations
         (await ReadAsync(context, cancel)).Reports.FirstOrDefault(report => report.Definition.Name == name)
         ?? throw Failure.Invalid($"There is no report {name}. See: massif report ls");
 
+    /// <summary>Returns the definitions, or none if they cannot be read: a warning must not block a change.</summary>
+    public static async Task<IReadOnlyList<ReportDefinition>> ReadKnownAsync(OperationContext context, CancellationToken cancel)
+    {
+        if (!context.Has(Feature.ScheduledReports) || context.IsRestricted) return [];
+        var response = await context.Cores.QueryAsync(ReportApi.List, Empty.Value, cancel);
+        return [.. response?.Reports.Select(report => report.Definition) ?? []];
+    }
+
+    /// <summary>Returns a warning about the reports that need what is being removed; null if there are none.</summary>
+    public static string? WarningFor(IEnumerable<ReportDefinition> dependents) =>
+        dependents.Select(report => report.Name).Order(StringComparer.Ordinal).ToList() is [_, ..] names
+            ? $"Warning: these reports cannot be sent without it: {string.Join(", ", names)}. See: massif report ls"
+            : null;
+
     // The next read can reach other cores than those that gave the receipt.
     private static async Task ChangeAsync(OperationContext context, ReportEdit edit, CancellationToken cancel)
     {

@@ -198,7 +198,18 @@ internal static class OutputCommand
     private static Command Retry() =>
         Change("retry", "Resend the records that the destination rejected. Fix the cause first.", OutputOperations.Retry);
 
-    private static Command Remove() => Change("rm", "Remove an output. Data already written is not deleted.", OutputEdit.Remove);
+    private static Command Remove()
+    {
+        var name = Name();
+        var command = new Command("rm", "Remove an output. Data already written is not deleted.") { name };
+        return command.Bind(async (parse, session, cancel) =>
+        {
+            var output = parse.GetValue(name)!;
+            var reports = await ReportOperations.ReadKnownAsync(session, cancel);
+            if (ReportOperations.WarningFor(reports.Where(report => report.Output == output)) is { } warning) session.Say(warning);
+            await ChangeAsync(session, present => OutputEdit.Remove(present, OutputOperations.Find(present, output)), cancel);
+        }).WithExamples("massif output rm archive");
+    }
 
     private static Command Change(string word, string description, Func<OutputList, OutputDefinition, string> change)
     {

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Cli;
@@ -46,6 +47,7 @@ internal static class AuditReportCommand
             var code = parse.GetValue(json) && parse.GetValue(file) is null
                 ? ExitCodes.Ok
                 : await LedgerOutput.WriteAsync(parse, parse.GetValue(file), $"{report}", cancel);
+            if (code == ExitCodes.Ok) ReportFileName.WarnIfMisleading(parse, parse.GetValue(file), ReportFormat.Html);
             return code == ExitCodes.Ok && !isComplete ? ExitCodes.Failed : code;
         }).WithExamples("massif report audit --since 30d --out audit.html", "massif report audit --month last --json");
     }

@@ -91,6 +91,7 @@ internal sealed class ReportCommand
         {
             await File.WriteAllTextAsync(path, report.Content, cancel);
             session.Say($"Wrote {path}: {report.Subject}");
+            ReportFileName.WarnIfMisleading(parse, path, report.Format);
         }
 
         if (mail is null) return code;

@@ -84,6 +84,10 @@ internal sealed class ReportScheduleCommand
             throw Failure.Invalid($"--columns: {unfit}");
         if (DashboardReport.ErrorIn(definition.Filter) is { } invalid) throw Failure.Invalid($"--filter: {invalid}");
         if (definition.Dashboard is { } dashboard) await DashboardCommand.FindAsync(session, dashboard, cancel);
+        foreach (var hint in SearchReport.HintsFor(definition.Search ?? definition.Filter)) session.Say($"Warning: {hint}");
+        var reports = (await ReportOperations.ReadAsync(session, cancel)).Reports;
+        if (reports.FirstOrDefault(one => one.Definition.Name == definition.Name)?.Definition is { } old)
+            session.Say($"This replaces the report {old.Name}: {old.DescribeContent()}, {old.DescribeTime()}.");
         await ReportOperations.ScheduleAsync(session, definition, cancel);
         var report = await ReportOperations.FindAsync(session, definition.Name, cancel);
         var next = ScheduledReportCommands.TextOf(report.NextRun);

@@ -66,14 +66,15 @@ internal static class ScheduledReportCommands
 
     private static void PrintTable(ParseResult parse, IReadOnlyList<ReportStatus> reports)
     {
-        var table = new TextTable("NAME", "CONTENT", "SCHEDULE", "TO", "NEXT RUN", "LAST SENT", "DROPPED", "ERROR");
+        var table = new TextTable("NAME", "CONTENT", "SCHEDULE", "TO", "NEXT RUN", "LAST SENT", "DROPPED", "ERROR", "QUERY");
         foreach (var report in reports)
         {
             var definition = report.Definition;
             table.Row(
                 definition.Name, definition.DescribeContent(), definition.DescribeTime(), definition.To ?? $"output {definition.Output}",
                 TextOf(report.NextRun), report.LastSent is { } sent ? TextOf(sent) : "never",
-                report.Dropped.ToString(CultureInfo.InvariantCulture), report.ProblemAt(DateTimeOffset.UtcNow) ?? "");
+                report.Dropped.ToString(CultureInfo.InvariantCulture), report.ProblemAt(DateTimeOffset.UtcNow) ?? "",
+                Output.Printable(definition.Search ?? definition.Filter ?? ""));
         }
 
         table.Print(parse);

@@ -104,6 +104,8 @@ internal static class DashboardCommand
             return;
         }
 
+        var reports = text is null ? await ReportOperations.ReadKnownAsync(session, cancel) : [];
+        if (ReportOperations.WarningFor(reports.Where(report => report.Dashboard == name)) is { } warning) session.Say(warning);
         session.StopIfDryRun(ChangeWording.Of(edit.Describe()));
         await WorkspaceOperations.ApplyAsync(session, edit, cancel);
         session.Show(ChangeWording.Of(edit.Describe()));

@@ -34,7 +34,11 @@ public sealed record DashboardReport(
         .SelectMany(one => one.Second.AllWarnings.Select(warning => Text.Safe($"Panel \"{one.First.Title}\": {warning}")));
 
     /// <summary>Returns the first error in a filter; null if it is valid.</summary>
-    public static string? ErrorIn(string? filter) => Condition.Read(filter).Error;
+    public static string? ErrorIn(string? filter)
+    {
+        var (where, error) = Condition.Read(filter);
+        return error ?? SearchReport.ErrorInTimes(where);
+    }
 
     /// <summary>Runs all panels. The cores apply the operator's channel limit.</summary>
     /// <exception cref="IOException">The filter is invalid.</exception>

@@ -28,8 +28,13 @@ public sealed class ReportTable(IReadOnlyList<string> columns, int maxRows)
 
     /// <summary>Gets the sentence that says so; nothing if all rows are there.</summary>
     internal IEnumerable<string> Notes => IsTruncated
-        ? [$"The report is truncated after row {Text.Count(_rows.Count)}. Narrow the search, or summarize it with the stats stage."]
+        ? [$"The report is truncated after row {Text.Count(_rows.Count)}. {Advice}"]
         : [];
+
+    /// <summary>Gets whether each row is an event, rather than a summary.</summary>
+    internal bool HasEvents { get; init; }
+
+    private string Advice => HasEvents ? "Narrow the search, or summarize it with the stats stage." : "Narrow the search or the period.";
 
     /// <summary>Adds rows until the table is full.</summary>
     internal void Add(IEnumerable<ReportCell[]> rows)

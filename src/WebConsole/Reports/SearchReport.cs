@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Cep;
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Contracts;
@@ -26,10 +27,14 @@ public sealed record SearchReport(
     public static string? ErrorIn(string query, string? columns = null) => Condition.ParseWithStages(query) switch
     {
         { Error: { } error } => error,
+        { Condition: var condition } when ErrorInTimes(condition) is { } error => error,
         _ when columns is null => null,
         { Plan: not null } => "The stages of this search select its columns.",
         _ => EventLayout.Read(columns, sort: null).Error,
     };
+
+    /// <summary>Returns the warnings about a valid query. Control characters are escaped.</summary>
+    public static IEnumerable<string> HintsFor(string? query) => Condition.HintsFor(query).Select(hint => Text.Safe(hint.Message));
 
     /// <summary>Runs a search. Events come newest first. The cores apply the reader's channel limit.</summary>
     /// <exception cref="IOException">The search is invalid, or has failed.</exception>
@@ -54,9 +59,14 @@ public sealed record SearchReport(
         var warnings = gaps.Select(gap => gap.Message).Concat(table.Notes).Concat(notes).Select(Text.Safe).ToList();
         var report = new SearchReport(cores.Options.Domain, query, span, table, warnings, !gaps.Any(gap => gap.IsIncomplete));
         var content = format == ReportFormat.Csv ? table.ToCsv() : await DashboardReport.RenderAsync<SearchDocument>(report);
-        string[] summary = [report.Subject, "", .. warnings, $"Rows: {Text.Count(table.Rows.Count)}"];
+        string[] summary = [report.Subject, "", $"Search: {Text.Safe(query)}", .. warnings, $"Rows: {Text.Count(table.Rows.Count)}"];
         return new(report.Subject, string.Join('\n', summary), format, content, report.IsComplete, warnings);
     }
+
+    /// <summary>Returns an error if a condition limits the time, because the heading would claim more than was searched.</summary>
+    internal static string? ErrorInTimes(string? condition) => condition is not null && TimeLimit.In(condition).Count > 0
+        ? "A report has its own period. Remove earliest, latest and other limits on the time from the query."
+        : null;
 
     internal static ReportCell CellOf(JsonElement row, string name) =>
         new(ResultTable.TextOf(row, name), ResultTable.CellOf(row, name).ValueKind == JsonValueKind.Number);
@@ -67,7 +77,7 @@ public sealed record SearchReport(
         var answer = await client.SearchAsync(request, cancel);
         if (answer.Read() is not { Rows: { } rows } response) throw FailureOf(answer);
         var names = ResultTable.NamesIn(plan, ResultTable.ColumnsOf(plan, response), rows);
-        var table = new ReportTable([.. names.Take(MaxColumns)], request.Limit);
+        var table = new ReportTable([.. names.Take(MaxColumns)], request.Limit) { HasEvents = plan.ReturnsEvents };
         table.Add(rows.Select(row => table.Columns.Select(name => CellOf(row, name)).ToArray()));
         table.IsTruncated |= response.More == true;
         notes.AddRange(response.Notes?.Select(note => note.Text) ?? []);
@@ -78,7 +88,7 @@ public sealed record SearchReport(
     private static async Task<(ReportTable, SearchAnswer)> ReadEventsAsync(
         UserClient client, SearchRequest request, string[] columns, int maxRows, CancellationToken cancel)
     {
-        var table = new ReportTable(columns, maxRows);
+        var table = new ReportTable(columns, maxRows) { HasEvents = true };
         request = request with { Limit = Math.Min(PageSize, maxRows + 1) };
         var first = await client.SearchAsync(request, cancel);
         for (var answer = first; ;)

@@ -31,8 +31,16 @@ public sealed class ScheduledReportTests
         await it.RunAsync("report", "send", "shop");
         Assert.Matches(@"time,host.name,message\s+[^,]+,web-1,'=1\+1 <script>", AttachmentOf(0));
         Assert.DoesNotContain("may be missing", Mails()[0].TextBody, StringComparison.Ordinal);
-        await it.RunAsync(
-            "report", "schedule", "all", "--dashboard", "overview", "--filter", "shop", "--every", "month", "--output", "mail");
+        Assert.Contains("Search: process.name:shop", Mails()[0].TextBody, StringComparison.Ordinal);
+        await it.PrintsAsync("process.name:shop", "report", "ls");
+        await File.WriteAllTextAsync(it.At("own.yaml"), await it.RunAsync("dashboard", "show", "overview"));
+        await it.RunAsync("dashboard", "apply", it.At("own.yaml"));
+        string[] all = ["report", "schedule", "all", "--every", "month", "--output", "mail"];
+        await SaysAsync("event.outcome", [.. all, "--search", "event.outcom:failure"]);
+        await SaysAsync("SQL", [.. all, "--search", "SELECT nope FROM events"]);
+        await SaysAsync("replaces the report all: a search", [.. all, "--dashboard", "own", "--filter", "shop"]);
+        await SaysAsync("cannot be sent without it: all, shop.", "output", "rm", "mail", "--dry-run");
+        await SaysAsync("cannot be sent without it: all.", "dashboard", "rm", "own", "--dry-run");
         await it.RunAsync("report", "send", "all");
         Assert.Contains("web-1", AttachmentOf(1), StringComparison.Ordinal);
         Assert.Contains("Filter: <code>shop</code>", AttachmentOf(1), StringComparison.Ordinal);
@@ -60,11 +68,19 @@ public sealed class ScheduledReportTests
         Assert.Contains("&lt;script&gt;", await File.ReadAllTextAsync(it.At("shop.html")), StringComparison.Ordinal);
         await it.RunAsync("report", "--search", "process.name:shop | stats count by host.name", "--out", it.At("shop.csv"));
         Assert.EndsWith("\nweb-1,1\n", await File.ReadAllTextAsync(it.At("shop.csv")), StringComparison.Ordinal);
+        await SaysAsync("is HTML", "report", "--search", "process.name:shop", "--out", it.At("shop.pdf"));
         await it.RunAsync("report", "--out", it.At("overview.csv"));
         Assert.Matches(@"(?s)^panel,row,column,value\n.*,web-1,", await File.ReadAllTextAsync(it.At("overview.csv")));
 
         List<MimeMessage> Mails() =>
             [.. server.Mails.Where(mail => mail.MessageId!.Contains(".report@", StringComparison.Ordinal))];
+
+        async Task SaysAsync(string warning, params string[] arguments)
+        {
+            var result = await it.TryAsync(arguments);
+            Assert.Contains(warning, result.Error, StringComparison.Ordinal);
+            Assert.Equal(0, result.Code);
+        }
 
         string AttachmentOf(int index) => Assert.IsType<TextPart>(Assert.Single(Mails()[index].Attachments)).Text;
 

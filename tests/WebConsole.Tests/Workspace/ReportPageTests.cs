@@ -26,7 +26,7 @@ public sealed class ReportPageTests
         using var gateway = new VotingClient(team.Replicas.Options with { Certificate = team.Replicas.Domain.Gateway() });
         await page.GotoAsync("/search?where=sshd&columns=user.name,message");
         await schedule.ClickAsync();
-        await page.GetByLabel("Name", new() { Exact = true }).FillAsync("logins");
+        await page.GetByLabel("Name", new() { Exact = true }).FillAsync(" Failed logins");
         await page.GetByLabel("Format").SelectOptionAsync("Csv");
         await open.CheckBothAsync("schedule");
         Assert.NotNull(await gateway.QueryAsync(ReportApi.Due, Empty.Value, default));
@@ -34,7 +34,7 @@ public sealed class ReportPageTests
         await page.GetByText("Mondays at 06:00 UTC").WaitForAsync();
         await open.CheckBothAsync("scheduled reports");
         var saved = Assert.Single(team.Order.Query(state => state.Get<AgreedReports>().Current).Reports).Definition;
-        Assert.Equal(("logins", "sshd", ReportFormat.Csv), (saved.Name, saved.Search, saved.Format));
+        Assert.Equal(("failed-logins", "sshd", ReportFormat.Csv), (saved.Name, saved.Search, saved.Format));
         Assert.Equal("user.name,message", saved.Columns);
 
         await page.Locator("fluent-button:text-is('Remove')").ClickAsync();

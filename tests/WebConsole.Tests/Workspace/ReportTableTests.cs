@@ -20,5 +20,17 @@ public sealed class ReportTableTests
         var table = new ReportTable(["message"], maxRows: 100);
         table.Add(Enumerable.Repeat<ReportCell[]>([new(new string('x', length))], 101));
         Assert.Contains($"truncated after row {kept}.", Assert.Single(table.Notes), StringComparison.Ordinal);
+        Assert.DoesNotContain("stats", Assert.Single(table.Notes), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("failed earliest=-5m | stats count()", true)]
+    [InlineData("@timestamp < 2026-12-01T00:00:00Z", true)]
+    [InlineData("failed | stats count()", false)]
+    public void A_query_cannot_narrow_the_period_in_the_heading(string query, bool isRefused)
+    {
+        var filter = query.Split('|')[0];
+        string?[] errors = [SearchReport.ErrorIn(query), DashboardReport.ErrorIn(filter)];
+        Assert.All(errors, error => Assert.Equal(isRefused, error?.Contains("its own period", StringComparison.Ordinal) == true));
     }
 }
