@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Admin;
 using Massif.Client;
@@ -89,6 +90,7 @@ internal static partial class SearchTools
         request = request with { Kind = SearchKind.Fields, Sample = SampleEvents, Limit = TopValues };
         var (fields, hasMore) = await new SearchRun(caller.Cores, answer).ReadAsync(query, request, "fields", cancel);
         answer.Say(fields.Count == 0 ? "No events match." : Invariant($"The counts are of at most the newest {SampleEvents:N0} matches."));
+        answer.Add("names", fields.Select(field => ((JsonElement)field).GetProperty("name"))); // The details may not all fit.
         answer.AddRows("fields", fields, ToolCall.RowsMax, "Narrow the filter, such as to one event.dataset.", hasMore);
         return answer;
     }
