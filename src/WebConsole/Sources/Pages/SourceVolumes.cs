@@ -7,7 +7,8 @@ namespace Massif.WebConsole.Sources.Pages;
 /// <param name="client">The client of the user.</param>
 /// <param name="query">The query of the view.</param>
 /// <param name="countsBytes">Whether the domain can count bytes.</param>
-internal sealed class SourceVolumes(UserClient client, SourceQuery query, bool countsBytes)
+/// <param name="now">The time of the view.</param>
+internal sealed class SourceVolumes(UserClient client, SourceQuery query, bool countsBytes, DateTimeOffset now)
 {
     /// <summary>Returns the view with these values, or with the reason why they are missing.</summary>
     public async Task<SourceView> AddToAsync(SourceView view, CancellationToken cancel)
@@ -27,9 +28,13 @@ internal sealed class SourceVolumes(UserClient client, SourceQuery query, bool c
         return view with { Rows = rows, Total = response.More == true ? view.Total : Add(view.Total, totals) };
     }
 
-    private static SourceRow Add(SourceRow row, List<SourceTotals> totals) => totals is []
-        ? row with { Bytes = row.Events == 0 ? 0 : null }
-        : row with { Bytes = totals.Sum(one => one.Bytes), LastEvent = totals.Max(one => one.LastSeen) };
+    private SourceRow Add(SourceRow row, List<SourceTotals> totals)
+    {
+        if (totals is []) return row with { Bytes = row.Events == 0 ? 0 : null };
+        var last = totals.Max(one => one.LastSeen);
+        var isReplaying = row.State == SourceState.Idle && now - last < SourceNotices.Recent; // Such lines count at their own time.
+        return row with { Bytes = totals.Sum(one => one.Bytes), LastEvent = last, State = isReplaying ? SourceState.Sending : row.State };
+    }
 
     /// <summary>Returns the time of the last event of a source that stopped before the range. An edge reports that within a day.</summary>
     private async Task<DateTimeOffset?> FindLastEarlierAsync(string name, SearchRequest events, CancellationToken cancel)
