@@ -183,3 +183,31 @@
       find: 'Feature.AuditReports'
       replace: 'Feature.Outages'
   test: OutageAlarmsTests.The_ledger_records_the_start_and_the_end_of_an_outage
+
+- name: A claimant chooses the owner of a record
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'record.Owner is null && '
+      replace: ''
+  test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
+
+- name: A tenant's console writes into the audit report of another
+  patches:
+    - file: src/Mis.Core/Audit/Reports/AccessTally.cs
+      find: '(record.Owner ?? named) == tenant.Name'
+      replace: 'named == tenant.Name'
+  test: AccessTallyTests.A_tenant_sees_its_removed_keys_and_its_tokens_and_nothing_that_another_tenant_claims
+
+- name: An audit report ignores a restore after its period
+  patches:
+    - file: src/Mis.Core/Audit/Reports/LedgerFigures.cs
+      find: 'kept >= scope.Until ||'
+      replace: 'resumed >= scope.Until ||'
+  test: AuditLedgerTests.A_restore_that_may_have_lost_a_part_of_the_period_makes_it_incomplete
+
+- name: An audit report counts lost history as kept
+  patches:
+    - file: src/Mis.Core/Audit/Reports/StorageFigures.cs
+      find: 'oldest = loss.Until;'
+      replace: 'oldest = loss.Since;'
+  test: AuditScopeTests.Lost_history_does_not_count_as_kept

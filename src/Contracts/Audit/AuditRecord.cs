@@ -47,6 +47,9 @@ public sealed record AuditRecord(DateTimeOffset Time, string Action)
     /// <summary>Gets who says so, such as <c>core/core1</c>. The replicas set it from the signature.</summary>
     public string? Claimant { get; init; }
 
+    /// <summary>Gets the tenant that owned the console or the client's key; null for the provider. The cores set it too.</summary>
+    public string? Owner { get; init; }
+
     /// <summary>Gets the API client, such as <c>operator/alice</c>.</summary>
     public string? Client { get; init; }
 

@@ -35,6 +35,7 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls).With<ClaimAccount>("claimant full_at floor times");
 
     private List<ClaimAccount> _accounts = []; // In the order of their last claims.
+    private Dictionary<string, string>? _owners; // The tenant of each key that has one.
 
     /// <summary>Gets the quotas of the ledger, which set the rate; null if the domain has none.</summary>
     internal LedgerQuotas? Quotas { get; init; }
@@ -69,7 +70,11 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         if (account.FullAt - time > (BurstBytes - LargestClaimBytes) * NanosecondsPerByte) Quotas?.ReportClaimant(account.Claimant);
         // An operator's ID can be the name of a person, which a leaf must not contain.
         var field = Claim.IsCore(account.Claimant) ? account.Claimant : "console";
-        foreach (var record in records) ledger.Add(LeafKind.Audit, [field], (record with { Claimant = account.Claimant }).ToJson());
+        foreach (var record in records)
+        {
+            var owner = OwnerOf(Claim.IsCore(account.Claimant) ? record.Client : account.Claimant);
+            ledger.Add(LeafKind.Audit, [field], (record with { Claimant = account.Claimant, Owner = owner }).ToJson());
+        }
     }
 
     /// <inheritdoc />
@@ -91,10 +96,18 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         _accounts = state.IsEmpty ? [] : json.Read<List<ClaimAccount>>(state);
 
     private bool MayClaim(string claimant, AuditRecord record) =>
-        record.Claimant is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
+        record.Claimant is null && record.Owner is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
         // A personal console has no users other than the owner of its key, and tokens.
         && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner
             || (record.Action is AuditAction.Search or AuditAction.SignInFailed or AuditAction.Omitted && IsToken(record.User)));
+
+    // A report can be made after the key was removed. There are tenants only from feature level 4 on.
+    private string? OwnerOf(string? client)
+    {
+        if (client?.Split('/') is not [DomainTrust.OperatorRole or DomainTrust.ConsoleRole, var id]) return null;
+        _owners ??= domain.Tenants.SelectMany(tenant => tenant.Operators, (tenant, key) => (key.Id, tenant.Name)).ToDictionary();
+        return _owners.GetValueOrDefault(id);
+    }
 
     private bool IsToken(string user) => domain.Has(Feature.Tokens) && user.StartsWith(TokenApi.UserPrefix, StringComparison.Ordinal);
 

@@ -97,6 +97,21 @@ public sealed class AuditReportTests
         await RunAsync(it, 0, "verify", file, "--allow-incomplete");
     }
 
+    [Fact]
+    public async Task A_tenants_report_has_the_changes_of_its_keys_and_retention_and_none_of_another()
+    {
+        await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
+        await it.StartAllHereAsync();
+        await RunAsync(it, 0, "tenant", "add", "acme", "--yes");
+        await RunAsync(it, 0, "tenant", "add", "rival", "--yes");
+        await RunAsync(it, 0, "domain", "add", "operator", "ann", "--tenant", "acme", "--yes");
+        await RunAsync(it, 0, "retention", "set", "90d", "--tenant", "acme", "--yes");
+        await RunAsync(it, 0, "report", "audit", "--tenant", "acme", "--out", it.At("audit"));
+        var html = await File.ReadAllTextAsync(it.At("audit"));
+        Assert.Matches(@"keys: none[\s\S]*keys: ann \(analyst\)[\s\S]*retention: 90", html);
+        Assert.DoesNotContain("rival", html, StringComparison.Ordinal);
+    }
+
     private static async Task<string> RunAsync(LiveDomain it, int expected, params string[] words)
     {
         var (code, output, error) = await Task.Run(() => InProcess.RunAsync([.. words, "--domain", it.Home]));

@@ -54,6 +54,18 @@ public sealed class AccessTallyTests
         Assert.Equal((false, true, true), (people.IsCut, actions.IsCut, actions.IsExcerpt));
     }
 
+    [Fact]
+    public void A_tenant_sees_its_removed_keys_and_its_tokens_and_nothing_that_another_tenant_claims()
+    {
+        var tally = new AccessTally(new(1, "acme"), new(0));
+        var search = new AuditRecord(Now, AuditAction.Search) { Details = new Dictionary<string, string> { ["tenant"] = "acme" } };
+        tally.Add(search with { Claimant = "operator/removed", Owner = "acme", User = "removed" }, Now);
+        tally.Add(search with { Claimant = "console/web", User = "token:bot" }, Now);
+        tally.Add(search with { Claimant = "console/web", User = "support" }, Now);
+        tally.Add(search with { Claimant = "console/rival", Owner = "rival", User = "acme/framed" }, Now);
+        Assert.Equal(["(the provider) 1", "acme/token:bot 1", "removed 1"], tally.ListPeople().Texts("who", "console_searches"));
+    }
+
     private void Read(int core, string who, string where)
     {
         var details = new Dictionary<string, string> { ["route"] = "/v1/search", ["where"] = where };

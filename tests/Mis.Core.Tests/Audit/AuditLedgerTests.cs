@@ -88,6 +88,36 @@ public sealed class AuditLedgerTests : IDisposable
         void Outage(int day, params string[] fields) => _ledger.Add(Since.AddDays(day), LeafKind.Outage, null, fields);
     }
 
+    [Theory]
+    [InlineData(-3, -2, 0)]
+    [InlineData(-3, 2, 1)]
+    [InlineData(9, 12, 1)]
+    [InlineData(11, 12, 0)]
+    public async Task A_restore_that_may_have_lost_a_part_of_the_period_makes_it_incomplete(int backup, int restore, int missing)
+    {
+        SignIn("ann", backup);
+        _ledger.Add(Since.AddDays(restore), LeafKind.Restart, null, "massif/test/0", "1", "root");
+        var (figures, scope) = await ReadAsync();
+        Assert.Equal((missing, missing), (scope.Missing.Count, figures.Recoveries.Rows.Count));
+    }
+
+    [Fact]
+    public void Automatic_changes_and_timers_displace_no_change_by_a_person()
+    {
+        var changes = new ChangeTables(DomainTenant.Default);
+        for (var i = 0; i < 10_000; i++)
+        {
+            changes.AddAutomatic(Since, "rule/brute-force", DecisionKind.Commands, "blocked an address", i);
+            changes.Add(Since, "timer", DecisionKind.Commands, () => "blocked a list", i);
+        }
+
+        changes.Add(Since, "ann", DecisionKind.Commands, () => "unblocked an address", 0);
+        changes.Add(Since, "ann", DecisionKind.Reports, () => "scheduled a report", 0);
+        Assert.Equal(["rule/brute-force 10000", "timer 10000", "ann 1", "ann 1"], changes.ListTotals().Texts("who", "count"));
+        Assert.Equal("unblocked an address", changes.Routine.Texts("change")[^1]);
+        Assert.Equal(["scheduled a report"], changes.Major.Texts("change"));
+    }
+
     private void SignIn(string user, int day)
     {
         var record = new AuditRecord(Since.AddDays(day), AuditAction.SignIn) { Claimant = "console/web", User = user };

@@ -82,6 +82,23 @@ public sealed class AuditScopeTests
         Assert.Equal(isCut ? 0 : 1, scope.Notes.Count);
     }
 
+    [Theory]
+    [InlineData(1, 100, 100)]
+    [InlineData(4, 100, 40)]
+    [InlineData(4, 50, 100)]
+    public void Lost_history_does_not_count_as_kept(int claiming, int lostSinceDays, int daysKept)
+    {
+        var loss = new HistoryLoss("", 1, 9, Now.AddDays(-lostSinceDays), Now.AddDays(-40));
+        var storage = Enumerable.Range(0, 4).Select(core => StorageOf(core, 1) with
+        {
+            Channels = [new("", 365, 1, IsEvicted: false, Cold: Now.AddDays(-100))],
+            Losses = core < claiming ? [loss] : [],
+        });
+        var scope = new ReportScope(Four, DomainTenant.Default, Now, Now, [.. storage]);
+        var row = new StorageFigures(scope, new([], new Dictionary<string, string>(), [], []), Now).ListRetention().Rows.Single();
+        Assert.Equal((daysKept, claiming > 1), ((int)row["days_kept"]!, row["latest_loss_ended"] is not null));
+    }
+
     [Fact]
     public void A_statement_that_escaping_makes_too_long_is_left_out()
     {

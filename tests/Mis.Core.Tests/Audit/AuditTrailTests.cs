@@ -86,6 +86,21 @@ public sealed class AuditTrailTests : IDisposable
     }
 
     [Fact]
+    public void A_record_names_the_tenant_whose_key_acted()
+    {
+        _test = new(_domain = DomainIn(1, FeatureLevels.Level4), ledger: _ledger);
+        Assert.Null(Order(Sign("operator/eve", Line(AuditAction.Search))));
+        Assert.Null(Order(Sign(Console, Line(AuditAction.Search))));
+        foreach (var client in new[] { "operator/eve", "operator/ann" })
+        {
+            var read = new AuditRecord(Start, AuditAction.Read) { Client = client };
+            Assert.Null(Order(Sign(Core, Encoding.ASCII.GetString(read.ToJson()) + "\n")));
+        }
+
+        Assert.Equal(["acme", null, "acme", null], _ledger.Records.Select(record => record.Owner));
+    }
+
+    [Fact]
     public void A_claimant_makes_only_records_of_its_own()
     {
         var forged = new AuditRecord(Start, AuditAction.Read) { Claimant = "core/core2" };
@@ -93,6 +108,7 @@ public sealed class AuditTrailTests : IDisposable
         [
             (Core, Encoding.ASCII.GetString(forged.ToJson()) + "\n"), (Core, Line(AuditAction.SignIn)), (Console, Line(AuditAction.Read)),
             ("operator/ann", Line(AuditAction.Search, "bob")), (Core, Line(AuditAction.Read) + "\n"), (Core, "null\n"),
+            (Core, Encoding.ASCII.GetString((forged with { Claimant = null, Owner = "acme" }).ToJson()) + "\n"),
             (Core, Line(AuditAction.Read).Replace("+00:00", "", StringComparison.Ordinal)), // It would depend on the time zone.
             (Core, Line(AuditAction.Read, "ann").Replace("\"user\"", "\"user\":\"bob\",\"user\"", StringComparison.Ordinal)),
             (Core, Line(AuditAction.Read, "ann").Replace("ann", "\\ud800", StringComparison.Ordinal)),
@@ -183,5 +199,8 @@ public sealed class AuditTrailTests : IDisposable
         [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
     {
         Operators = [new("console1", OperatorRole.Console, _console.PublicKey), new("ann", OperatorRole.Admin, _console.PublicKey)],
+        Tenants = level < FeatureLevels.Level4
+            ? []
+            : [new(1, "acme") { Operators = [new("eve", OperatorRole.Analyst, _console.PublicKey) { Tenant = "acme" }] }],
     };
 }

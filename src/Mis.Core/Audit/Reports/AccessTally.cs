@@ -11,7 +11,7 @@ namespace Massif.Mis.Core.Audit.Reports;
 /// </remarks>
 internal sealed class AccessTally(DomainTenant tenant, Votes votes)
 {
-    private const string Denied = "denied", Decided = "decided", Provider = "(the provider, or a removed key)";
+    private const string Denied = "denied", Decided = "decided", Provider = "(the provider)";
     private const string SearchRequest = "search_request";
     private const string Ledger = ""; // The claimant of decisions.
     private const int MaxConsoleEntries = 100_000; // Of all consoles together, which bounds the memory however many there are.
@@ -25,15 +25,20 @@ internal sealed class AccessTally(DomainTenant tenant, Votes votes)
     public void Add(AuditRecord record, DateTimeOffset time)
     {
         var (details, claimant) = (record.Details ?? new Dictionary<string, string>(), record.Claimant ?? "");
-        var (isDenied, client) = (details.ContainsKey(Denied), record.Client ?? claimant);
-        var isOwn = tenant.IsDefault || tenant.Operators.Any(one => client.EndsWith($"/{one.Id}", StringComparison.Ordinal))
-            || (!isDenied && DomainTenant.Split(record.User ?? "").Tenant == tenant.Name);
-        var isInTenant = details.GetValueOrDefault("tenant", DomainTenant.DefaultName) == tenant.Name;
+        var isDenied = details.ContainsKey(Denied);
+        var named = details.GetValueOrDefault("tenant", DomainTenant.DefaultName);
+        // The provider's console knows the token of a tenant only by its short name.
+        var isToken = record is { Owner: null, User: { } name } && name.StartsWith(TokenApi.UserPrefix, StringComparison.Ordinal);
+        var user = isToken ? DomainTenant.Qualify(named, record.User!) : record.User;
+        // A tenant's key cannot speak for another tenant.
+        var isOwn = tenant.IsDefault
+            || (record.Owner is { } owner ? owner == tenant.Name : !isDenied && DomainTenant.Split(user ?? "").Tenant == tenant.Name);
+        var isInTenant = (record.Owner ?? named) == tenant.Name;
         // A denied request can name any tenant, and a count names none.
         if (record.Action == AuditAction.Poll || !(isDenied || record.Action == AuditAction.Omitted ? isOwn : isInTenant)) return;
 
         // An operator can send the name of any user to a core.
-        var who = record.Client?.Split('/', 2) is [DomainTrust.OperatorRole, var id] ? id : record.User ?? record.Client ?? "(unknown)";
+        var who = record.Client?.Split('/', 2) is [DomainTrust.OperatorRole, var id] ? id : user ?? record.Client ?? "(unknown)";
         var what = string.Join(' ', Described.Where(details.ContainsKey).Select(name => $"{name}={details[name]}"));
         if (!isOwn) (who, what) = (Provider, "");
         var isSearch = details.GetValueOrDefault("route") == SearchApi.Search.Path && record.Action == AuditAction.Read;

@@ -26,8 +26,8 @@ internal static class AuditParts
                 ]),
             new(
                 "retention", "3. Retention that was really kept",
-                "This is the state when the report was made. The oldest event is approximate, and is the one from which the history has "
-                + "no gap. Hot is on a core or its members, and cold is in the cold store. The newest events of every channel are first "
+                "This is the state when the report was made. Times are approximate, and what each core states includes lost history. "
+                + "Hot is on a core or its members, and cold is in the cold store. The newest events of every channel are first "
                 + "kept with the others. Deleted early means that a size limit removed events within their retention.",
                 "5.33 (protecting records) and 8.15 (storing logs)", "10.3.3 (central copies) and 10.5.1 (length of the history)",
                 "3.2.5 (keeping logs for a set period)", [storage.ListRetention(), storage.ListCopies(), storage.ListHolds()]),
@@ -41,8 +41,8 @@ internal static class AuditParts
                 "10.2.1.2 (administrators' actions), 10.2.1.3 (access to logs), 10.2.1.4 (failed access) and 10.2.1.5 (accounts)",
                 "3.2.3 (privileged access) and 3.2.5 (protecting logs)",
                 [
-                    ledger.Access.ListPeople(), ledger.Changes, ledger.RoutineChanges, ledger.Access.ListActions(),
-                    ledger.Access.ListUnconfirmed(),
+                    ledger.Access.ListPeople(), ledger.Changes.ListTotals(), ledger.Changes.Major, ledger.Changes.Routine,
+                    ledger.Access.ListActions(), ledger.Access.ListUnconfirmed(),
                 ]),
             new(
                 "alarms", "5. How alarms were handled",

@@ -39,7 +39,9 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
         {
             if (archive is null) throw new IOException("this core has no open archive");
             WaitFor("archive", () => archive.Range.Last >= seal.Position && ledger.Redactions.AreHiddenIn(scope.Tenant.Number));
-            var since = DescribeAbsent(positions, reader, size).Append(scope.Since).Append(began).Max();
+            // A channel that expires early must not hide the outages that the others show.
+            var firstKept = scope.Channels.Select(channel => DescribeAbsent(channel, positions, reader, size)).ToList().Min();
+            var since = new[] { firstKept, began }.Max();
             events.Read(archive, positions with { Turn = turn }, (since, new[] { scope.Until, seal.When }.Min()), cancel);
             events.FindMisdated(archive, positions with { Turn = turn }, entries.Positions, cancel);
         }
@@ -51,7 +53,7 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
         var parts = AuditParts.Of(events, entries, new(scope, state, now));
         foreach (var table in parts.SelectMany(part => part.Tables).Where(table => table.IsCut))
         {
-            if (table.IsExcerpt) scope.Notes.Add($"\"{table.Title}\" is an excerpt. For all records, run massif ledger ls --kind audit.");
+            if (table.IsExcerpt) scope.Notes.Add($"\"{table.Title}\" is an excerpt. For all records, run massif ledger ls.");
             else scope.Missing.Add($"\"{table.Title}\" was cut at a limit. A shorter period may fit.");
         }
 
@@ -70,28 +72,22 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
         else if (first.When > scope.Since) scope.Missing.Add($"The ledger begins at {began}. Parts 2, 4 and 5 lack what happened before.");
         foreach (var core in scope.Domain.Replicas.Select(core => core.Id).Except(scope.Storage.Select(one => one.Core)))
             scope.Notes.Add($"The report has no statement of {core} about its archive.");
-        if (!scope.Tenant.IsDefault) scope.Notes.Add("Outages of the provider's nodes, and its changes to the domain, are not included.");
-        else if (scope.Domain.Tenants.Count > 0) scope.Notes.Add("Other tenants are not included. Each has its own report.");
+        if (!scope.Tenant.IsDefault) scope.Notes.Add("Outages of the provider's nodes, and its own settings, are not included.");
+        else if (scope.Domain.Tenants.Count > 0) scope.Notes.Add("Other tenants are not included.");
         return first.When;
     }
 
-    /// <summary>Notes the channels whose events are absent for a part of the period, and returns where those parts end.</summary>
-    private List<DateTimeOffset> DescribeAbsent(SearchQuestion positions, LedgerReader reader, long size)
+    /// <summary>Notes if the events of a channel are absent for a part of the period, and returns from when they are there.</summary>
+    private DateTimeOffset DescribeAbsent(string channel, SearchQuestion positions, LedgerReader reader, long size)
     {
-        var ends = new List<DateTimeOffset>();
-        foreach (var channel in scope.Channels)
-        {
-            var absent = positions.Expired!.Of(channel).Select(hole => hole.Last).Append(positions.FirstOf(channel) - 1).Max();
-            if (absent == 0) continue;
-            var index = reader.FindFirstAsync(leaf => leaf.Position >= absent, cancel).GetAwaiter().GetResult();
-            var end = LeafAt(reader, Math.Min(index, size - 1)).When;
-            if (end < scope.Since) continue;
-            ends.Add(end);
-            scope.Missing.Add($"Events up to {AuditTable.TextOf(end)} in {ReportScope.NameOf(channel)} have expired, were deleted early, "
-                + "or are on too few cores. Parts 1 and 2 lack them.");
-        }
-
-        return ends;
+        var absent = positions.Expired!.Of(channel).Select(hole => hole.Last).Append(positions.FirstOf(channel) - 1).Max();
+        if (absent == 0) return scope.Since;
+        var index = reader.FindFirstAsync(leaf => leaf.Position >= absent, cancel).GetAwaiter().GetResult();
+        var end = LeafAt(reader, Math.Min(index, size - 1)).When;
+        if (end < scope.Since) return scope.Since;
+        scope.Missing.Add($"Events up to {AuditTable.TextOf(end)} in {ReportScope.NameOf(channel)} have expired, were deleted early, "
+            + "or are on too few cores. Parts 1 and 2 lack them, so an hour that had no others appears without events.");
+        return end;
     }
 
     private Leaf LeafAt(LedgerReader reader, long index) => reader.ReadLeafAsync(index, cancel).GetAwaiter().GetResult();

@@ -77,7 +77,15 @@ internal sealed class EventFigures(ReportScope scope)
                 table.Add(TimeOf(row, "event.created"), TextOf(row, "event.action"), TextOf(row, "text"), TextOf(row, "event.id"));
         }
 
-        AddEarlierSilences(archive, Between(positions, scope.Since - ReportScope.Lookback, scope.Since), cancel);
+        try
+        {
+            AddEarlierSilences(archive, Between(positions, scope.Since - ReportScope.Lookback, scope.Since), cancel);
+        }
+        catch (IOException)
+        {
+            // The cause differs between cores, and must not prevent a report on a period that is intact.
+            scope.Missing.Add("Events before the period cannot be read, so silences that began then are not listed. Run massif check.");
+        }
 
         List<JsonElement> Search(AuditTable table, string where, string stages, int limit) =>
             SearchFor(table, archive, Asking(Between(positions, scope.Since, scope.Until), where, stages, limit), cancel);

@@ -16,7 +16,7 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
     private const long MaxBytesOfCore = 2L * 1024 * 1024 * 1024; // Its audit records count apart, so that it cannot use up the above.
 
     private static readonly string[] Kinds =
-        [LeafKind.Alarm, LeafKind.Audit, LeafKind.Decision, LeafKind.Change, LeafKind.Restart, LeafKind.Epoch, LeafKind.Summary];
+        [LeafKind.Alarm, LeafKind.Audit, LeafKind.Decision, LeafKind.Change, LeafKind.Epoch, LeafKind.Summary];
 
     // Their texts describe themselves. Those of most others replace a whole file.
     private static readonly string[] Worded =
@@ -38,13 +38,12 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
 
     public AlarmHandling Alarms { get; } = new(scope, state.Incidents);
 
-    public AuditTable Changes { get; } = ListOf("changes", "Changes of users, rules, outputs and settings");
+    public ChangeTables Changes { get; } = new(scope.Tenant);
 
-    public AuditTable RoutineChanges { get; } = ListOf("routine_changes", "Routine changes, other than triage");
+    public AuditTable Erasures { get; } =
+        new("erasures", "Erasures that were ordered since the period began", "time who kind change entry");
 
-    public AuditTable Erasures { get; } = ListOf("erasures", "Erasures that were ordered since the period began");
-
-    public AuditTable Recoveries { get; } = new("recoveries", "Disaster recoveries, which can lose the newest records", "time entry");
+    public AuditTable Recoveries { get; } = new("recoveries", "Restores and disaster recoveries", "last_entry_kept time entry");
 
     public AuditTable Outages => _outages.ToTable(_outline!);
 
@@ -62,6 +61,7 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         var (first, after) = (await _outline.FindAsync(scope.Since), await _outline.FindAsync(scope.Until));
         Positions = (await _outline.PositionBeforeAsync(first) + 1, await _outline.PositionBeforeAsync(after));
         foreach (var reset in _outline.Resets) Describe(reset);
+        foreach (var restart in _outline.Restarts) await AddRecoveryAsync(restart);
 
         var index = first;
         for (; index < end && _bodyBytes <= MaxBodyBytes; index += Tile.FullWidth - (index % Tile.FullWidth))
@@ -81,7 +81,8 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         DescribeUncounted();
     }
 
-    private static AuditTable ListOf(string id, string title) => new(id, title, "time who kind change entry");
+    private static string TextOf(IEnumerable<string>? lines, long index) =>
+        string.Join("; ", lines ?? []) is { Length: > 0 } text ? text : Invariant($"(its text is entry {index} of the ledger)");
 
     private static string? CoreOf(Leaf leaf) =>
         leaf is { Kind: LeafKind.Audit, Fields: [var claimant, ..] } && Claim.IsCore(claimant) ? claimant : null;
@@ -95,6 +96,16 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         else if (reset.LastRight < scope.Until) scope.Missing.Add($"{text} Some may belong to this period, so choose one that ends later.");
     }
 
+    // A restore after the period can have lost a part of it.
+    private async Task AddRecoveryAsync(long index)
+    {
+        var (kept, resumed) = (await _outline!.TimeOfAsync(Math.Max(0, index - 1)), await _outline.TimeOfAsync(index));
+        if (kept >= scope.Until || resumed < scope.Since) return;
+        Recoveries.Add(kept, resumed, index);
+        scope.Missing.Add($"The domain was restored or recovered. What it recorded between {AuditTable.TextOf(kept)} and "
+            + $"{AuditTable.TextOf(resumed)} may be lost, and all parts may lack it.");
+    }
+
     private void DescribeUncounted()
     {
         if (_hasErased) scope.Missing.Add("Some alarms, decisions or audit records have been erased from the ledger, and are not counted.");
@@ -104,9 +115,10 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         foreach (var core in floods) remarks.Add($"The audit records of {core} exceed the limit of one report. Only the first count.");
     }
 
-    // Audit records, recoveries and summaries have no tenant in their leaf.
+    // Audit records, epochs and summaries have no tenant in their leaf.
     private bool IsRelevant(Leaf leaf, bool isInPeriod) => leaf.Kind switch
     {
+        LeafKind.Decision when isInPeriod && leaf.Fields is [DecisionKind.Domain] => true,
         LeafKind.Alarm or LeafKind.Decision or LeafKind.Change => leaf.Tenant == scope.Tenant.Name,
         LeafKind.Summary or LeafKind.Epoch => true,
         _ => isInPeriod && _bytesOfCores.GetValueOrDefault(CoreOf(leaf) ?? "") <= MaxBytesOfCore,
@@ -116,7 +128,6 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
     {
         var (index, leaf, body) = entry;
         if (_outline!.Resets.Exists(reset => reset.Index == index)) Alarms.AddTimeReset(time);
-        if (leaf.Kind == LeafKind.Restart) Recoveries.Add(time, index);
         if (body?.Data is not { } data)
         {
             _hasErased |= leaf.Commitment is not null;
@@ -134,12 +145,12 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
                 Access.Add(record, time);
                 break;
             case LeafKind.Decision when SignedText.TryParse(data.Span, out var decision):
-                Add(decision, time, index);
+                if (leaf.Tenant == scope.Tenant.Name) Add(decision, time, index);
+                else if (DomainDescription.Parse(decision.Text).Domain is { } next) Changes.AddOfProvider(time, next, index);
                 break;
             case LeafKind.Change when scope.Contains(time):
                 var change = PastDecision.FromJson(data.Span);
-                Access.AddDecision(change.Operator, time);
-                TableOf(change.Kind).Add(time, change.Operator, change.Kind, string.Join("; ", change.Lines()), index);
+                Changes.AddAutomatic(time, change.Operator, change.Kind, TextOf(change.Lines(), index), index);
                 break;
             case LeafKind.Summary:
                 _hasOmitted |= JsonElement.Parse(data.Span).EnumerateArray().Any(IsOwnOmission);
@@ -154,24 +165,19 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
     private void Add(SignedText decision, DateTimeOffset time, long index)
     {
         var (who, kind) = (decision.PersonName ?? decision.Operator, decision.Kind);
+        var signers = string.Join(", ", decision.Signers);
         if (kind == DecisionKind.Alarms && AlarmAction.Parse(decision.Text, new()) is { } action) Alarms.Add(action, who, time);
         if (kind == DecisionKind.Erasure || (kind == DecisionKind.Ledger && Erasure.Parse(decision.Text, new()) is not null))
-            List(Erasures);
+            Erasures.Add(time, signers, kind, Describe(decision, index), index);
         if (!scope.Contains(time)) return;
         Access.AddDecision(who, time);
-        if (kind != DecisionKind.Alarms) List(TableOf(kind));
-
-        void List(AuditTable table) => table.Add(time, string.Join(", ", decision.Signers), kind, Describe(decision, index), index);
+        Changes.Add(time, signers, kind, () => Describe(decision, index), index);
     }
-
-    // Frequent kinds have their own table, so that they cannot displace a change of users. A report takes events out of the domain.
-    private AuditTable TableOf(string kind) =>
-        kind != DecisionKind.Reports && DecisionKinds.Find(kind) is { FrequentRank: > 0 } ? RoutineChanges : Changes;
 
     private string Describe(SignedText decision, long index)
     {
         var lines = (Worded.Contains(decision.Kind) ? DecisionWording.Find(decision.Kind)?.Preview(decision.Text, new()) : null)
             ?? _history.GetValueOrDefault(decision.Digest.ToString())?.Lines();
-        return lines is null ? Invariant($"(its signed text is entry {index} of the ledger)") : string.Join("; ", lines);
+        return TextOf(lines, index);
     }
 }

@@ -2,7 +2,7 @@ using Massif.Ledger;
 
 namespace Massif.Mis.Core.Audit.Reports;
 
-/// <summary>The result of a first pass over the ledger, without bodies: the resets of agreed time, and the outages of nodes.</summary>
+/// <summary>The result of a first pass over the ledger, without bodies: resets of agreed time, restarts, and outages of nodes.</summary>
 /// <remarks>A leaf that is dated after a later reset has a wrong date, and counts at the time of that reset (T18).</remarks>
 internal sealed class LedgerOutline
 {
@@ -20,6 +20,9 @@ internal sealed class LedgerOutline
 
     public List<LedgerTimeReset> Resets { get; } = [];
 
+    /// <summary>Gets the indexes of the leaves with which the ledger continued after a restore or a recovery.</summary>
+    public List<long> Restarts { get; } = [];
+
     /// <summary>Reads the leaves from an index up to another, and passes on those about outages.</summary>
     public static async Task<LedgerOutline> ReadAsync(
         LedgerReader reader, (long First, long End) range, Action<long, Leaf> onOutage, Action pace, CancellationToken cancel)
@@ -31,6 +34,7 @@ internal sealed class LedgerOutline
             foreach (var (index, leaf) in await reader.ReadLeavesAsync(bundle, Kinds, cancel))
             {
                 if (index < range.First || index >= range.End) continue;
+                if (leaf.Kind == LeafKind.Restart) outline.Restarts.Add(index);
                 if (leaf.Kind == LeafKind.Outage) onOutage(index, leaf);
                 else await outline.AddIfResetAsync(index, leaf);
             }
@@ -47,6 +51,8 @@ internal sealed class LedgerOutline
             if (index < reset.Index && time > reset.To) time = reset.To;
         return time;
     }
+
+    public async Task<DateTimeOffset> TimeOfAsync(long index) => TimeOf(index, await LeafAtAsync(index));
 
     /// <summary>Returns the index of the first leaf that counts at a time or later; <see cref="End"/> if there is none.</summary>
     public Task<long> FindAsync(DateTimeOffset time) => BisectAsync(_first, End, (index, leaf) => TimeOf(index, leaf) >= time);

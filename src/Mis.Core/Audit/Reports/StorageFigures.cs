@@ -10,17 +10,21 @@ internal sealed class StorageFigures(ReportScope scope, AgreedFacts state, DateT
 {
     private const int MaxLossesPerCore = 100; // So that a faulty core cannot displace those of the others.
 
+    private static readonly TimeSpan Imprecision = TimeSpan.FromMinutes(1); // Losses have times of receipt, and ages those of ordering.
+
     public AuditTable ListRetention()
     {
         var table = new AuditTable(
-            "retention", "Kept by at least f + 1 cores", "channel configured_days oldest_event days_kept ever_deleted_early");
+            "retention", "Kept by at least f + 1 cores",
+            "channel configured_days oldest_event days_kept latest_loss_ended ever_deleted_early");
         foreach (var name in scope.Channels)
         {
             var copies = scope.Archives.ConvertAll(core => core.Of(name)!);
-            var lowest = scope.Votes.Lowest(copies.Select(one => one.FindOldest() ?? DateTimeOffset.MaxValue));
+            var lowest = scope.Votes.Lowest(scope.Archives.Select(core => FindOldest(core, name) ?? DateTimeOffset.MaxValue));
             DateTimeOffset? oldest = lowest == DateTimeOffset.MaxValue ? null : lowest;
+            var lostUntil = scope.Votes.Lowest(scope.Archives.Select(core => LossesOf(core, name).Max(one => (DateTimeOffset?)one.Until)));
             table.Add(
-                ReportScope.NameOf(name), scope.Votes.Highest(copies.Select(one => one.Days)), oldest, (now - oldest)?.Days,
+                ReportScope.NameOf(name), scope.Votes.Highest(copies.Select(one => one.Days)), oldest, (now - oldest)?.Days, lostUntil,
                 scope.Votes.Highest(copies.Select(one => one.IsEvicted)));
         }
 
@@ -89,5 +93,17 @@ internal sealed class StorageFigures(ReportScope scope, AgreedFacts state, DateT
 
         if (table.Rows.Count > 0) scope.Missing.Add("History of this period was written off as lost. Parts 1 and 2 may lack its events.");
         return table;
+    }
+
+    private IEnumerable<HistoryLoss> LossesOf(CoreStorage core, string channel) =>
+        core.Losses.Concat(state.WriteOffs.Select(one => one.Loss)).Where(loss => loss.Concerns(channel));
+
+    // A core's catalog still lists the objects that the cold store has lost.
+    private DateTimeOffset? FindOldest(CoreStorage core, string channel)
+    {
+        var oldest = core.Of(channel)!.FindOldest();
+        foreach (var loss in LossesOf(core, channel).OrderBy(loss => loss.Since))
+            if (loss.Since - oldest <= Imprecision && loss.Until > oldest) oldest = loss.Until;
+        return oldest;
     }
 }
