@@ -173,7 +173,7 @@
 - name: An audit report uses a malformed statement
   patches:
     - file: src/Mis.Core/Audit/Reports/CoreStorage.cs
-      find: '&& Channels.All(channel => channel is not null)'
+      find: '&& Losses.All(loss => loss.FindError() is null)'
       replace: ''
   test: AuditScopeTests.Only_recent_signed_statements_about_the_tenant_count
 

@@ -32,7 +32,7 @@ internal sealed class SourceListing(
         ["quiet"] = "last_seen",
     };
 
-    /// <summary>Gets what the list lacks.</summary>
+    /// <summary>Gets the notes on gaps in the list.</summary>
     public List<string> Notes { get; } = [];
 
     public async Task<List<ListedSource>> ReadAsync(TimeRange range, string order, bool countsBytes, DateTimeOffset now)

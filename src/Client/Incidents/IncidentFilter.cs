@@ -8,7 +8,7 @@ public sealed record IncidentFilter
     /// <summary>The <see cref="Owner"/> of incidents on which nobody works.</summary>
     public const string Nobody = "";
 
-    /// <summary>Gets what they are about.</summary>
+    /// <summary>Gets the words that they must mention.</summary>
     public AlarmFilter? About { get; init; }
 
     /// <summary>Gets the time at or after which they were active.</summary>

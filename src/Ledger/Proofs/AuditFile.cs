@@ -15,7 +15,7 @@ public sealed record AuditFile(string Origin, string Page, string Data, IReadOnl
 
     private const string Mark = "<!-- massif-audit ";
 
-    /// <summary>Gets what is signed. Its second line is not a number, so it can never pass for a checkpoint.</summary>
+    /// <summary>Gets the signed text. Its second line is not a number, so it can never pass for a checkpoint.</summary>
     public string Note => $"massif-audit/v1\norigin {Origin}\n{HashOf(Page)}\n{HashOf(Data)}\n";
 
     /// <summary>Returns whether a file presents itself as an audit report.</summary>

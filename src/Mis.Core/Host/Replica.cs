@@ -129,7 +129,7 @@ public sealed class Replica
     /// <summary>Gets what goes to gateways, and the feed behind it.</summary>
     public OutputProtocol Outputs { get; }
 
-    /// <summary>Gets what asks for early seals; null below feature level 4.</summary>
+    /// <summary>Gets the requests for early seals; null below feature level 4.</summary>
     public SealRequests? Seals { get; }
 
     /// <summary>Gets the core of the broadcast, which may be read between turns.</summary>
@@ -138,7 +138,7 @@ public sealed class Replica
     /// <summary>Gets what compares agreed time with the clock.</summary>
     internal TimeWatch Time { get; }
 
-    /// <summary>Gets what notices nodes that have bypassed their wardens; null below feature level 4.</summary>
+    /// <summary>Gets the protocol that notices nodes that have bypassed their wardens; null below feature level 4.</summary>
     internal BypassProtocol? Bypasses { get; }
 
     /// <summary>Gets the rate quotas; null if no tenant has one.</summary>

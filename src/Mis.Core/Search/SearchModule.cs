@@ -27,7 +27,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     /// <summary>Gets the archives of all tenants; null for a core without any.</summary>
     public TenantArchives? Archives { get; private set; }
 
-    /// <summary>Gets what lists the losses of the archives; null for a core without any.</summary>
+    /// <summary>Gets the reporter of the archives' losses; null for a core without any.</summary>
     public LossReporter? Losses => _losses;
 
     public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses, RetentionApi.Usage];

@@ -36,7 +36,7 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
     /// <summary>Gets the file from which the node's unit gets the ID of its start.</summary>
     public string VariablesFile { get; init; } = VariablesOf(id);
 
-    /// <summary>Gets what applies a verb of <c>systemctl</c> to the unit that posts the attestations.</summary>
+    /// <summary>Gets the function that applies a verb of <c>systemctl</c> to the unit that posts the attestations.</summary>
     public Func<string, Task> ControlUnit { get; init; } =
         verb => Subprocess.CallAsync(new("systemctl", [verb, "--no-block", UnitOf(id)]));
 

@@ -41,7 +41,7 @@ public sealed class AuditScopeTests
             (StorageOf(1, first: 1) with { Tenant = "acme" }).Sign(Four, Keys[1]),
             (StorageOf(1, first: 1) with { Expired = "nonsense" }).Sign(Four, Keys[1]),
             (StorageOf(1, first: 1) with { Channels = [null!] }).Sign(Four, Keys[1]),
-            (StorageOf(1, first: 1) with { Losses = [null!] }).Sign(Four, Keys[1]),
+            (StorageOf(1, first: 1) with { Losses = [new(new('x', 9_000), 1, 2, Now, Now)] }).Sign(Four, Keys[1]),
             real,
         ];
         Assert.All(invalid, other =>

@@ -40,7 +40,7 @@ public sealed class AgreedReportTests
         Assert.Empty(Reports.DueAt(Now, "gateway2"));
         Assert.Null(Post(due, ReportOutcome.Failed, "down"));
         Restart();
-        Assert.Equal((due.Id, "down"), (Due!.Id, Status.Error));
+        Assert.Equal((due.Id, "down"), (Due?.Id, Status.Error));
         Assert.Null(Post(due, ReportOutcome.Sent));
         Assert.Null(Order(new(Daily with { Every = every, Minute = 0 })));
         Assert.Equal((null, null, 0), (Due, Status.Error, Status.Dropped));

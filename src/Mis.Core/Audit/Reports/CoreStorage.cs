@@ -74,10 +74,9 @@ internal sealed record CoreStorage(string Core, string Tenant, DateTimeOffset Ti
         return read?.Core == core.Id && read.IsWellFormed() ? read : null;
     }
 
-    // A faulty core can sign anything, and all cores would fail on it.
+    // A faulty core can sign anything, and its statement goes into the report of every core.
     private bool IsWellFormed() =>
         Channels.Count <= MaxChannels
-        && Channels.All(channel => channel is not null)
-        && Losses.All(loss => loss is not null && loss.FindError() is null)
+        && Losses.All(loss => loss.FindError() is null)
         && ExpiredRanges.Parse(Expired) is not null;
 }
