@@ -132,3 +132,10 @@
       find: 'definition.Dashboard is not null && '
       replace: ''
   test: GatewayReadTests.A_gateway_reads_alarms_and_dashboards_only_for_a_dashboard
+
+- name: An analyst replaces or removes a report that has its own recipients
+  patches:
+    - file: src/Replicated/Reports/ReportHandler.cs
+      find: '{ To: not null } addressed'
+      replace: '{ To: "" } addressed'
+  test: AgreedReportTests.Only_who_may_choose_the_recipients_replaces_or_removes_a_report_that_has_its_own

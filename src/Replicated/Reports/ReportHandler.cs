@@ -9,12 +9,19 @@ namespace Massif.Replicated.Reports;
 internal sealed class ReportHandler(DomainDescription domain, Authorizer authorizer, AgreedReports reports)
     : DecisionHandler<ReportEdit>(DecisionKind.Reports, reports.Name)
 {
+    private const string Protected = "only an administrator may change or remove a report that has its own recipients";
+
     public int Limit { get; } = domain.Tenant.Scale(ReportApi.MaxReports, least: 8);
 
     protected override ReportEdit? Parse(string text, ConfigErrors errors) => ReportEdit.Parse(text, errors);
 
-    protected override Permission? Requires(ReportEdit request, SignedText decision) =>
-        request.Set is { } definition ? AgreedReports.PermissionFor(definition) : null;
+    protected override Permission? Requires(ReportEdit request, SignedText decision)
+    {
+        if (request.Send is not null) return null;
+        if (reports.Find(request.ReportName())?.Definition is { To: not null } addressed)
+            return AgreedReports.PermissionFor(addressed) with { Reason = Protected };
+        return request.Set is { } definition ? AgreedReports.PermissionFor(definition) : null;
+    }
 
     protected override Rejection? Validate(ReportEdit request, DecisionContext context)
     {

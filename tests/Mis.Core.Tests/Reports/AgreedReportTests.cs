@@ -106,6 +106,21 @@ public sealed class AgreedReportTests
     }
 
     [Fact]
+    public void Only_who_may_choose_the_recipients_replaces_or_removes_a_report_that_has_its_own()
+    {
+        SetAnn(PersonRole.Analyst);
+        var addressed = Daily with { To = "x@example.org" };
+        Assert.Null(Order(new(addressed)));
+        Assert.Equal(Forbidden, Order(new(Daily), Ann));
+        Assert.Equal(Forbidden, Order(new(Remove: "daily"), Ann));
+        Assert.Equal(addressed, Status.Definition);
+        Assert.Null(Order(new(Send: "daily"), Ann));
+        Assert.Null(Order(new(Daily)));
+        Assert.Null(Order(new(Daily with { Minute = 0 }), Ann));
+        Assert.Null(Order(new(Remove: "daily"), Ann));
+    }
+
+    [Fact]
     public void A_request_is_an_extra_report_and_a_rejected_one_is_counted()
     {
         Assert.Null(Order(new(Daily)));
