@@ -63,7 +63,7 @@ public sealed record DashboardReport(
         if (client.Options.IsRestricted) gaps.Add(new(Restricted));
         var failures = dashboard.Panels.Zip(results).Where(one => one.Second.Error is not null)
             .Select(one => Text.Safe($"Panel \"{one.First.Title}\" failed: {one.Second.Error}")).ToList();
-        var isComplete = failures.Count == 0 && !gaps.Exists(gap => gap.IsIncomplete);
+        var isComplete = failures.Count == 0 && !gaps.Exists(gap => gap.MakesReportIncomplete);
         return new(domain.Name, dashboard, span, results, [.. failures, .. gaps.Select(gap => gap.Message)], isComplete)
         {
             Filter = filter,

@@ -57,7 +57,8 @@ public sealed record SearchReport(
         var gaps = await CoverageWarning.FindAsync(client, first, span, cancel);
         if (cores.Options.IsRestricted) notes.Add(DashboardReport.Restricted);
         var warnings = gaps.Select(gap => gap.Message).Concat(table.Notes).Concat(notes).Select(Text.Safe).ToList();
-        var report = new SearchReport(cores.Options.Domain, query, span, table, warnings, !gaps.Any(gap => gap.IsIncomplete));
+        var isComplete = !gaps.Any(gap => gap.MakesReportIncomplete);
+        var report = new SearchReport(cores.Options.Domain, query, span, table, warnings, isComplete);
         var content = format == ReportFormat.Csv ? table.ToCsv() : await DashboardReport.RenderAsync<SearchDocument>(report);
         string[] summary = [report.Subject, "", $"Search: {Text.Safe(query)}", .. warnings, $"Rows: {Text.Count(table.Rows.Count)}"];
         return new(report.Subject, string.Join('\n', summary), format, content, report.IsComplete, warnings);

@@ -16,6 +16,12 @@ internal sealed record PanelSource(
 /// <param name="IsIncomplete">Whether events are missing that the cores may still have.</param>
 internal sealed record CoverageWarning(string Message, bool IsIncomplete = false)
 {
+    /// <summary>Gets whether the cores cannot confirm that no recent event is missing.</summary>
+    public bool IsUnconfirmed { get; private init; }
+
+    /// <summary>Gets whether a report with this warning cannot count as complete.</summary>
+    public bool MakesReportIncomplete => IsIncomplete || IsUnconfirmed;
+
     /// <summary>Returns what a search may lack.</summary>
     public static async Task<IReadOnlyList<CoverageWarning>> FindAsync(
         UserClient client, SearchAnswer answer, SearchSpan span, CancellationToken cancel)
@@ -26,7 +32,7 @@ internal sealed record CoverageWarning(string Message, bool IsIncomplete = false
             .Select(one => new CoverageWarning(one.Sentence(Text.Utc), one.IsIncomplete)).ToList();
         if (single is not null) warnings.Add(new(single.Sentence(Text.Utc)));
         if (await lag.ConfigureAwait(false) is { } behind)
-            warnings.Add(new(behind.Message, behind.Reason == SearchLagReason.ArchiveBehind));
+            warnings.Add(new(behind.Message, behind.Reason == SearchLagReason.ArchiveBehind) { IsUnconfirmed = true });
         return warnings;
     }
 }
