@@ -22,6 +22,16 @@ internal static class ReportOperations
         return await context.Cores.QueryAsync(ReportApi.List, Empty.Value, cancel) ?? throw context.Unknown("the scheduled reports");
     }
 
+    /// <summary>Returns the reports of a tenant that the key may read.</summary>
+    public static async Task<IReadOnlyList<ReportStatus>> ReadAsync(
+        OperationContext context, string tenant, CancellationToken cancel)
+    {
+        context.Require(Feature.ScheduledReports, ReportApi.Requires);
+        using var cores = context.Cores.In(tenant);
+        var response = await cores.QueryAsync(ReportApi.List, Empty.Value, cancel);
+        return response?.Reports ?? throw context.Unknown("the scheduled reports");
+    }
+
     /// <summary>Returns the mail outputs, and fails if there is none.</summary>
     public static async Task<IReadOnlyList<ReportOutput>> ReadOutputsAsync(OperationContext context, CancellationToken cancel)
     {

@@ -16,13 +16,23 @@ internal static class ScheduledReportCommands
     public static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per report." };
-        var command = new Command("ls", "List the scheduled reports, with their next run and their last delivery or error.") { json };
+        var command = new Command("ls", "List the scheduled reports, with their next run and their last delivery or error.")
+        {
+            json, new TenantOption(allowsAll: true),
+        };
         command.Bind(async (parse, session, cancel) =>
         {
-            var reports = (await ReportOperations.ReadAsync(session, cancel)).Reports;
+            var isAll = TenantOption.IsAll(parse);
+            var reports = new List<(string? Tenant, ReportStatus Report)>();
+            foreach (var tenant in session.ChosenTenants(isAll))
+            {
+                var found = await ReportOperations.ReadAsync(session, tenant.Name, cancel);
+                reports.AddRange(found.Select(report => (isAll ? tenant.Name : null, report)));
+            }
+
             if (parse.GetValue(json))
             {
-                foreach (var report in reports) PrintJson(parse, report);
+                foreach (var (tenant, report) in reports) PrintJson(parse, tenant, report);
             }
             else if (reports.Count > 0)
             {
@@ -64,13 +74,15 @@ internal static class ScheduledReportCommands
         return command.WithExamples("massif report send weekly");
     }
 
-    private static void PrintTable(ParseResult parse, IReadOnlyList<ReportStatus> reports)
+    private static void PrintTable(ParseResult parse, List<(string? Tenant, ReportStatus Report)> reports)
     {
-        var table = new TextTable("NAME", "CONTENT", "SCHEDULE", "TO", "NEXT RUN", "LAST SENT", "DROPPED", "ERROR", "QUERY");
-        foreach (var report in reports)
+        var table = new TextTable(
+            "TENANT", "NAME", "CONTENT", "SCHEDULE", "TO", "NEXT RUN", "LAST SENT", "DROPPED", "ERROR", "QUERY");
+        foreach (var (tenant, report) in reports)
         {
             var definition = report.Definition;
             table.Row(
+                tenant ?? "",
                 definition.Name, definition.DescribeContent(), definition.DescribeTime(), definition.To ?? $"output {definition.Output}",
                 TextOf(report.NextRun), report.LastSent is { } sent ? TextOf(sent) : "never",
                 report.Dropped.ToString(CultureInfo.InvariantCulture), report.ProblemAt(DateTimeOffset.UtcNow) ?? "",
@@ -80,8 +92,9 @@ internal static class ScheduledReportCommands
         table.Print(parse);
     }
 
-    private static void PrintJson(ParseResult parse, ReportStatus report) => Output.PrintJson(parse, new
+    private static void PrintJson(ParseResult parse, string? tenant, ReportStatus report) => Output.PrintJson(parse, new
     {
+        tenant,
         name = report.Definition.Name,
         dashboard = report.Definition.Dashboard,
         search = report.Definition.Search,

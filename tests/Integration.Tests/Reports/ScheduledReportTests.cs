@@ -94,6 +94,7 @@ public sealed class ScheduledReportTests
         await using var rig = new RestoreRig(options => options with { Gateways = 1 });
         var it = rig.It;
         await it.StartAllHereAsync();
+        var outdated = CopyOperatorFiles(it.Home, it.At("outdated"));
         await it.ChangeAsync("tenant", "add", "acme");
         await it.ChangeAsync("tenant", "set", "acme", "--output-network", "127.0.0.0/8", "--yes");
         await rig.SendAsync("provider-only", 1);
@@ -101,6 +102,10 @@ public sealed class ScheduledReportTests
         await InAcmeAsync(
             "report", "schedule", "all", "--search", "*", "--every", "month", "--format", "csv", "--output", "mail");
         await rig.FailsAsync("try again later", "report", "send", "all", "--tenant", "acme");
+        var check = await InProcess.RunAsync(["check", "--domain", outdated]);
+        Assert.Matches("(?m)^reports +PROBLEM +acme/all: .*try again later", check.Output);
+        Assert.Matches("(?m)^acme +all .*try again later", await it.RunAsync("report", "ls", "--tenant", "all"));
+        await it.PrintsAsync("\"tenant\":\"acme\"", "report", "ls", "--tenant", "all", "--json");
         await it.RunAsync("domain", "backup", rig.Backup);
 
         await it.ChangeAsync("tenant", "add", "beta");
@@ -126,5 +131,20 @@ public sealed class ScheduledReportTests
             [.. server.Mails.Where(mail => mail.MessageId!.Contains(".report@", StringComparison.Ordinal))];
 
         Task WaitUntilRecordedAsync() => it.PrintsAsync("\"last_sent\":\"", "report", "ls", "--json", "--tenant", "acme");
+    }
+
+    private static string CopyOperatorFiles(string home, string copy)
+    {
+        var files = Directory.GetDirectories(home).Where(folder => Path.GetFileName(folder) != "nodes" && folder != copy)
+            .SelectMany(folder => Directory.GetFiles(folder, "*", SearchOption.AllDirectories))
+            .Concat(Directory.GetFiles(home));
+        foreach (var file in files.ToList())
+        {
+            var target = Path.Combine(copy, Path.GetRelativePath(home, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+            File.Copy(file, target);
+        }
+
+        return copy;
     }
 }
