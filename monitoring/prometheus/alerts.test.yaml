@@ -42,6 +42,7 @@ tests:
       - {series: 'massif_archive_losses{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_reports_undelivered{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_wardens_bypassed{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
       - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
       - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x60}
@@ -596,6 +597,19 @@ tests:
           - {labels: '{alertname="MassifOutputFallingBehind", domain="d", output="siem"}', value: 1}
       - expr: *firing
         eval_time: 30m
+        exp_samples: []
+
+  - name: a warden is bypassed until it starts its node again
+    interval: 1m
+    input_series:
+      - {series: 'massif_wardens_bypassed{domain="d", instance="core1"}', values: 0x4 1x10 0x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="MassifWardenBypassed", domain="d"}', value: 1}
+      - expr: *firing
+        eval_time: 18m
         exp_samples: []
 
   - name: a report is late until it is sent

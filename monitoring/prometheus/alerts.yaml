@@ -142,6 +142,15 @@ groups:
           description: "During the last hour, the core recorded evidence of the kind {{ $labels.kind }}."
           runbook: docs/operate/runbook.md#massiffaultynodeevidence
 
+      - alert: MassifWardenBypassed
+        expr: max by (domain) (massif_wardens_bypassed) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A node has bypassed its warden"
+          description: "{{ $value }} nodes have run without their wardens, and no attested start has followed."
+          runbook: docs/operate/runbook.md#massifwardenbypassed
+
       - alert: MassifPathFaults
         expr: |
           increase(massif_path_faults_total[15m]) > 0

@@ -128,6 +128,7 @@ public static class MetricHelp
         ]),
         new("Consensus and ordering",
         [
+            new("massif_wardens_bypassed", Core, [], "Nodes whose bypass of a warden no attested start has ended."),
             new("massif_renewals_finished", Core, [], "Finished renewals of the current cores. Only in a domain with wardens."),
             new("massif_renewals_running", Core, [], "Cores that are away for a renewal."),
             new("massif_renewals_overdue", Core, [], "Cores whose renewal has not started or finished in time."),

@@ -1,4 +1,4 @@
-# One defect for each of the rules AT1 to AT12.
+# One defect for each of the rules AT1 to AT14.
 
 - name: A core attests itself (AT1)
   patches:
@@ -80,9 +80,47 @@
 - name: A restore brings old announcements back (AT12)
   patches:
     - file: src/Replicated/Attestations/AgreedStarts.cs
-      find: 'IsRolledBack ? NewAccount(node) with { Ids = null } : AccountOf(node)'
+      find: 'IsRolledBack ? AfterRollback(node) : AccountOf(node)'
       replace: 'AccountOf(node)'
   test: AgreedStartsTests.After_a_restore_a_node_is_watched_only_once_its_warden_has_announced_again
+
+- name: A bypass is forgotten after its alarm (AT13)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: ', IsBypassed = true }'
+      replace: ' }'
+  test: AgreedStartsTests.A_node_counts_as_bypassed_until_its_warden_announces_another_start
+
+- name: A start by the warden does not end a bypass (AT13)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: ', IsBypassed = false }'
+      replace: ' }'
+  test: AgreedStartsTests.A_node_counts_as_bypassed_until_its_warden_announces_another_start
+
+- name: A restore ends a bypass (AT13)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: ', IsBypassed = IsBypassed(node)'
+      replace: ''
+  test: AgreedStartsTests.A_restore_does_not_end_a_bypass
+
+- name: A bypass counts although nothing can end it (AT13)
+  patches:
+    - file: src/Replicated/Attestations/AgreedStarts.cs
+      find: '(domain.RequiresAttestation ?? account.Ids is not "")'
+      replace: 'account.Alarms >= 0'
+  test: AgreedStartsTests.A_bypass_does_not_count_once_the_warden_need_not_announce_starts
+
+- name: A start that fails ends a bypass (AT14)
+  patches:
+    - file: src/Mis.Core/Attestations/BypassProtocol.cs
+      find: 'accused == start'
+      replace: 'accused != start'
+  scenario: BypassedWarden
+  replicas: 4
+  violates: [BypassLasts]
+  seed: 2
 
 - name: A start warden can post on the topics of a full warden
   patches:

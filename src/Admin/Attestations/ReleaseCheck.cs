@@ -4,7 +4,7 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>Each warden has started a verified release, and could start it again. A bypass of it would be noticed.</summary>
+/// <summary>Each warden has started a verified release, and could start it again. None is bypassed or unwatched.</summary>
 internal sealed class ReleaseCheck : IDomainCheck
 {
     /// <inheritdoc />
@@ -19,7 +19,9 @@ internal sealed class ReleaseCheck : IDomainCheck
             return [Finding.NotDone("fewer than f + 1 cores returned the same attestations")];
         return
         [
-            .. warded.Select(node => Judge(node, LatestOf(node), response.Watched?.Contains(node.Id), domain.Description)),
+            .. warded.Select(node => response.Bypassed?.Contains(node.Id) == true
+                ? BypassOf(node)
+                : Judge(node, LatestOf(node), response.Watched?.Contains(node.Id), domain.Description)),
             .. response.Nodes.Where(one => one.Attestation is { Started: not null, Note: not null })
                 .GroupBy(one => one.Attestation.Note, one => one.Node)
                 .Select(nodes => Finding.Warning(
@@ -29,6 +31,10 @@ internal sealed class ReleaseCheck : IDomainCheck
 
         Attestation? LatestOf(DomainNode node) => response.Nodes.FirstOrDefault(one => one.Node == node.Id)?.Attestation;
     }
+
+    private static Finding BypassOf(DomainNode node) => Finding.Problem(
+        $"{node.Id} has bypassed its warden, and no attested start has replaced it since the alarm",
+        $"find and stop the process that uses the key of {node.Id}, then start the node through its warden");
 
     private static Finding Judge(DomainNode node, Attestation? latest, bool? watched, DomainDescription domain) => latest switch
     {

@@ -30,20 +30,24 @@ internal static class WardenStatusCommand
     {
         session.Require(Feature.Renewals, "Wardens require");
         var state = await session.Cores.QueryAsync(RenewalApi.State, Empty.Value, cancel) ?? throw session.Unknown("the renewals");
-        var attestations = await AttestClient.ReadAsync(session.Cores, cancel) ?? throw session.Unknown("the renewals");
+        var attestations = await session.Cores.QueryAsync(AttestationApi.Get, Empty.Value, cancel)
+            ?? throw session.Unknown("the attestations");
 
         var (rules, now) = (new RenewalRules(session.Domain, state), TimeProvider.System.GetUtcNow());
-        return [.. session.Domain.Members.Where(node => node.Warden is not null).Select(StatusOf)];
+        return [.. session.Domain.Members.Where(node => node.Attester is not null).Select(StatusOf)];
 
         NodeStatus StatusOf(DomainNode node)
         {
-            var attested = attestations.FirstOrDefault(one => one.Node == node.Id);
-            if (state.Find(node.Id) is not { } core) return new(node.Id, Attested: attested);
+            var attested = attestations.Nodes.FirstOrDefault(one => one.Node == node.Id);
+            var bypassed = attestations.Bypassed?.Contains(node.Id);
+            if (state.Find(node.Id) is not { } core) return new(node.Id, Attested: attested, Bypassed: bypassed);
             var word = RenewalRules.IsAway(core, now) ? "renewing"
                 : now > rules.OverdueAfter(core) ? "overdue"
                 : rules.ReasonFor(core, now) is null ? "idle" : "due";
             var suspected = rules.IsSuspected(core, now) ? core.Suspected : null;
-            return new(node.Id, word, rules.NextSlot(core), core.Renewals, core.Grant, core.Last, core.Detected, suspected, attested);
+            return new(
+                node.Id, word, rules.NextSlot(core), core.Renewals, core.Grant, core.Last, core.Detected, suspected,
+                attested, bypassed);
         }
     }
 
@@ -56,20 +60,27 @@ internal static class WardenStatusCommand
         var table = new TextTable("NODE", "RENEWAL", "NEXT SLOT", "LAST RENEWAL", "ACCUSATIONS", "ATTESTED");
         foreach (var node in nodes)
         {
-            var attested = node.Attested?.Attestation;
             table.Row(
                 node.Node,
                 (node.State ?? "-") + Reason(node.Grant),
                 Time(node.NextSlot),
                 Time(node.Last?.Finished) + Reason(node.Last),
                 Describe("detected", node.Detected) ?? Describe("suspected", node.Suspected) ?? "-",
-                attested is null ? "-" : attested.Started is { } start ? $"{start.Version} {start.Release[..12]}" : "start rejected");
+                DescribeStart(node));
         }
 
         table.Print(parse);
         foreach (var node in nodes)
             if (node.Attested?.Attestation.Note is { } note) output.WriteLine($"{node.Node}: {note}");
     }
+
+    private static string DescribeStart(NodeStatus node) => node switch
+    {
+        { Bypassed: true } => "bypassed",
+        { Attested.Attestation.Started: { } start } => $"{start.Version} {start.Release[..12]}",
+        { Attested: not null } => "start rejected",
+        _ => "-",
+    };
 
     private static string Reason(RenewalGrant? grant) => grant is null ? "" : $" ({YamlMap.Word(grant.Reason)})";
 
@@ -80,5 +91,6 @@ internal static class WardenStatusCommand
 
     private sealed record NodeStatus(
         string Node, string? State = null, DateTimeOffset? NextSlot = null, long? Renewals = null, RenewalGrant? Grant = null,
-        RenewalGrant? Last = null, Accusation? Detected = null, Accusation? Suspected = null, NodeAttestation? Attested = null);
+        RenewalGrant? Last = null, Accusation? Detected = null, Accusation? Suspected = null, NodeAttestation? Attested = null,
+        bool? Bypassed = null);
 }

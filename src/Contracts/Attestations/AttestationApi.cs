@@ -18,6 +18,9 @@ public sealed record AttestationsResponse(long Revision, IReadOnlyList<NodeAttes
 {
     /// <summary>Gets the nodes that raise an alarm if they bypass their wardens; absent below feature level 4.</summary>
     public IReadOnlyList<string>? Watched { get; init; }
+
+    /// <summary>Gets the nodes whose bypass of a warden no attested start has ended; absent below feature level 4.</summary>
+    public IReadOnlyList<string>? Bypassed { get; init; }
 }
 
 /// <summary>An attestation that is in the ledger.</summary>

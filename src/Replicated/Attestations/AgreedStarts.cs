@@ -17,7 +17,7 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
 
     private static readonly StateFormat Format = new StateFormat()
         .With<State>("epoch revision accounts")
-        .With<Account>("warden ids revision alarms quiet_until");
+        .With<Account>("warden ids revision alarms quiet_until is_bypassed");
 
     private State _state = new();
 
@@ -26,6 +26,9 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
 
     /// <summary>Gets the nodes for which a bypass raises an alarm, or has just raised one.</summary>
     public IReadOnlyList<string> Watched => [.. domain.Members.Where(node => IsWatched(node, AccountOf(node))).Select(node => node.Id)];
+
+    /// <summary>Gets the nodes that have raised an alarm since their wardens last announced a start.</summary>
+    public IReadOnlyList<string> Bypassed => [.. domain.Members.Where(IsBypassed).Select(node => node.Id)];
 
     /// <inheritdoc />
     public string Topic => StartIds.Topic;
@@ -50,7 +53,7 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
         var accounts = new SortedDictionary<string, Account>(StringComparer.Ordinal);
         foreach (var node in domain.Members.Where(node => node.AttesterId is not null))
         {
-            var account = IsRolledBack ? NewAccount(node) with { Ids = null } : AccountOf(node); // AT12
+            var account = IsRolledBack ? AfterRollback(node) : AccountOf(node); // AT12
             if (account is not null) accounts.Add(node.Id, account);
         }
 
@@ -67,8 +70,11 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     }
 
     /// <inheritdoc />
-    public void Apply(Post post, long time) =>
-        Store(post.Node, (AccountOf(post.Node) ?? NewAccount(post.Node)) with { Ids = post.Body, QuietUntil = 0 });
+    public void Apply(Post post, long time)
+    {
+        var account = AccountOf(post.Node) ?? NewAccount(post.Node);
+        Store(post.Node, account with { Ids = post.Body, QuietUntil = 0, IsBypassed = false });
+    }
 
     /// <inheritdoc />
     public void Confirm(in CoreStatement statement, long time)
@@ -76,7 +82,8 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
         if (statement.Kind != StatementKind.UnattestedStart || statement.Subject >= (ulong)domain.Nodes.Count) return;
         var node = domain.Nodes[(int)statement.Subject];
         if (StandingOf(node, time) is not { } standing || statement != standing.Statement) return; // AT8
-        Store(node, (AccountOf(node) ?? NewAccount(node)) with { Alarms = standing.Alarms + 1, QuietUntil = time + Day });
+        var account = AccountOf(node) ?? NewAccount(node);
+        Store(node, account with { Alarms = standing.Alarms + 1, QuietUntil = time + Day, IsBypassed = true });
         alarms.OnAlarm(Alarm.Of(BuiltInRule.WardenBypassed, node.Id, time));
     }
 
@@ -108,6 +115,12 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
         && (node.Warden is not null || account?.Ids?.Length > 0)
         && (domain.RequiresAttestation ?? account?.Ids?.Length > 0);
 
+    // AT13. It does not count where the setting lets the warden announce nothing, because nothing could end it.
+    private bool IsBypassed(DomainNode node) =>
+        AccountOf(node) is { IsBypassed: true } account && (domain.RequiresAttestation ?? account.Ids is not "");
+
+    private Account AfterRollback(DomainNode node) => NewAccount(node) with { Ids = null, IsBypassed = IsBypassed(node) };
+
     private Account? AccountOf(DomainNode node) =>
         _state.Accounts.TryGetValue(node.Id, out var account) && account.Warden == node.AttesterId ? account : null;
 
@@ -133,5 +146,7 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     /// <param name="Revision">That of the state at its last change.</param>
     /// <param name="Alarms">How many alarms it has caused.</param>
     /// <param name="QuietUntil">The agreed time before which it causes no further one.</param>
-    private sealed record Account(string Warden, string? Ids, long Revision, long Alarms, long QuietUntil);
+    /// <param name="IsBypassed">Whether it has caused one since the warden's latest post.</param>
+    private sealed record Account(
+        string Warden, string? Ids, long Revision, long Alarms, long QuietUntil, bool IsBypassed = false);
 }

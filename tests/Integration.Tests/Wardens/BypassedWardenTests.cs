@@ -33,6 +33,7 @@ public sealed class BypassedWardenTests
         List<string> accused = [];
         await Wait.UntilAsync(async () => (accused = await ReadAccusedAsync()).Count > 0, () => "no alarm");
         Assert.Equal(["edge1"], accused);
+        await domain.PrintsAsync("bypassed", "warden", "status");
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("later", 10));
         await domain.DeliveredAsync("later", 10, domain.Cores);
 

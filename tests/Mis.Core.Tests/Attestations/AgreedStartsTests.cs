@@ -109,6 +109,42 @@ public sealed class AgreedStartsTests : IDisposable
     }
 
     [Fact]
+    public void A_node_counts_as_bypassed_until_its_warden_announces_another_start()
+    {
+        Post(StartIds.Format(1));
+        Assert.Empty(Starts.Bypassed);
+        Confirm(Statement);
+        _time += 2 * Day;
+        Begin(DomainEdit.Next(_domain, _domain.Nodes));
+        Post(StartIds.Format(1));
+        Assert.Equal(["core1"], Starts.Bypassed);
+        Post(StartIds.Format(1, 2));
+        Assert.Empty(Starts.Bypassed);
+    }
+
+    [Fact]
+    public void A_restore_does_not_end_a_bypass()
+    {
+        Post(StartIds.Format(1));
+        Confirm(Statement);
+        Begin(DomainEdit.Restart(_domain, _domain.Nodes, Digest.Of([]), "ann"));
+        Cut(() => { });
+        Assert.Equal(["core1"], Starts.Bypassed);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(false)]
+    public void A_bypass_does_not_count_once_the_warden_need_not_announce_starts(bool? required)
+    {
+        Begin(DomainEdit.RequireAttestation(_domain, true));
+        Confirm(Statement);
+        Assert.Equal(["core1"], Starts.Bypassed);
+        Begin(DomainEdit.RequireAttestation(_domain, required));
+        Assert.Empty(Starts.Bypassed);
+    }
+
+    [Fact]
     public void Level_3_does_not_know_the_post()
     {
         _test = new(_domain = DomainAt(FeatureLevels.Level3));

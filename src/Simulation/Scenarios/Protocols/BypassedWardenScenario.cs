@@ -4,7 +4,7 @@ using Massif.Replicated.Attestations;
 
 namespace Massif.Simulation;
 
-/// <summary>Checks that a bypassed warden raises one alarm, and that a late announcement raises none (AT6 to AT11).</summary>
+/// <summary>Checks that a bypassed warden raises one alarm, and that a late announcement raises none (AT6 to AT14).</summary>
 /// <remarks>
 /// First a warden restarts an edge while the cores have no quorum for minutes. Then the edge is started by hand, for good or for
 /// seconds, or it is stolen. Byzantine cores always state that every node has bypassed its warden.
@@ -14,6 +14,9 @@ internal sealed class BypassedWardenScenario(DomainWorld world, Prng prng) : Dri
     // In seconds. Wardens are slower than the cores after an outage.
     private const int OutageAt = 4, RestartAt = 6, QuorumAt = 140, WardensAt = 152, EpochAt = 156;
     private const int BypassAt = 165, BypassEndsAt = 168, AlarmDueAt = 305, End = 312;
+
+    // The ID of a start by the warden that never connects, because the other process still runs.
+    private const ulong FailedStart = 1;
 
     private readonly Dictionary<SimulatedNode, List<ulong>> _starts = [];
     private readonly EdgeProcess _edge = prng.Pick(world.Edges);
@@ -58,7 +61,9 @@ internal sealed class BypassedWardenScenario(DomainWorld world, Prng prng) : Dri
             case EpochAt: world.Administration.SignChange(); break;
             case BypassAt: BeginBypass(); break;
             case BypassEndsAt when _bypass == Bypass.Brief: StartByWarden(_edge); break;
-            case AlarmDueAt or End: Check(expected: 1); break;
+            case AlarmDueAt: Check(expected: 1); break;
+            case AlarmDueAt + 2 when _bypass == Bypass.Lasting: _starts[_edge].Add(FailedStart); break;
+            case End: CheckAfterFailedStart(); break;
             case AlarmDueAt + 1: world.Administration.SignChange(); break;
         }
     }
@@ -146,6 +151,14 @@ internal sealed class BypassedWardenScenario(DomainWorld world, Prng prng) : Dri
         {
             Restart(_edge, prng.Next());
         }
+    }
+
+    private void CheckAfterFailedStart()
+    {
+        Check(expected: 1);
+        if (_bypass != Bypass.Lasting) return;
+        var reporting = world.CorrectCores.Count(core => core.Host?.Replica.Bypasses?.Bypassed.Contains(_edge.Name) == true);
+        Demand.That(reporting > world.Domain.Quorums.Faults, "BypassLasts", $"only {reporting} cores still report {_edge.Name}");
     }
 
     private void Check(int expected)
