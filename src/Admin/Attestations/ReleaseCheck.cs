@@ -1,4 +1,3 @@
-using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 

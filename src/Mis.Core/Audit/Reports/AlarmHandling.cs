@@ -85,7 +85,10 @@ internal sealed class AlarmHandling(ReportScope scope, IReadOnlyDictionary<strin
         var list = new AuditTable(
             "incidents", "Incidents, those still open first",
             "id title severity alarms raised state seconds_to_acknowledge acknowledged_by seconds_to_close closed_by verdict",
-            maxBytes: 800_000) { IsExcerpt = true };
+            maxBytes: 800_000)
+        {
+            IsExcerpt = true,
+        };
         var all = _alarms.Values.Where(alarm => !alarm.IsWithdrawn).GroupBy(IncidentOf, (id, alarms) => new Case(id, [.. alarms]))
             .OrderBy(one => one.State).ThenByDescending(one => one.Worst.Severity).ThenBy(one => one.Raised).ToList();
         foreach (var alike in all.GroupBy(one => one.Worst.Severity).OrderByDescending(alike => alike.Key))
