@@ -37,6 +37,14 @@ public sealed class BypassedWardenTests
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("later", 10));
         await domain.DeliveredAsync("later", 10, domain.Cores);
 
+        await CountedAsync(1);
+        await domain.StopHereAsync("edge1");
+        wardens.Start("edge1");
+        await CountedAsync(0);
+
+        Task CountedAsync(int count) =>
+            domain.MetricAsync("core2", metrics => metrics.Sum("massif_wardens_bypassed") == count, $"not {count} bypassed nodes");
+
         async Task<List<string>> ReadAccusedAsync() =>
         [
             .. (await domain.Client.GetAlarmsAsync(default)).Alarms.Where(alarm => alarm.Rule == BuiltInRule.WardenBypassed.Id)
