@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
-using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
