@@ -3640,7 +3640,7 @@ paths:
       - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
-        description: A JSON array with the recent storage statements of at least f + 1 cores.
+        description: A JSON array with the recent storage statements of at least 2f + 1 cores.
         content:
           application/octet-stream: {}
       responses:
@@ -4350,6 +4350,11 @@ components:
           items:
             type: string
           description: The nodes that raise an alarm if they bypass their wardens; absent below feature level 4.
+        bypassed:
+          type: array
+          items:
+            type: string
+          description: The nodes whose bypass of a warden no attested start has ended; absent below feature level 4.
     AttestedStart:
       type: object
       description: A verified release and configuration.
@@ -7180,6 +7185,12 @@ components:
         to:
           type: string
           description: The recipients, separated by commas. Absent for those of the output.
+        filter:
+          type: string
+          description: A condition for all panels of the dashboard. Absent for none.
+        columns:
+          type: string
+          description: The fields of the events that the search finds, separated by commas. Absent for the usual ones.
     ReportOutput:
       type: object
       description: A mail output.
