@@ -49,8 +49,7 @@ public sealed class SourcePageTests(ConsoleFixture console) : IClassFixture<Cons
         console.Deliver(Samples.Batch(now.ToUnixTimeMilliseconds() * 1_000_000, [old], draft => draft.Flags |= EventFlags.Replayed));
         await page.GotoAsync("/sources");
         await RowAsync(@"old-1 \w+ \d+ s \S+ \S+ 1 0.0 KiB 0 \/ min");
-        var row = await page.GetByRole(AriaRole.Row, new() { Name = "old-1" }).InnerTextAsync();
-        Assert.Contains("sending", row, StringComparison.Ordinal);
+        await Expect(page.GetByRole(AriaRole.Row, new() { Name = "old-1" })).ToContainTextAsync("sending");
 
         Task RowAsync(string pattern) => page.GetByRole(AriaRole.Row, new() { NameRegex = new($"^{pattern}") }).WaitForAsync();
     }

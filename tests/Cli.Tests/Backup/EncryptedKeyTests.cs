@@ -24,6 +24,7 @@ public sealed class EncryptedKeyTests : IDisposable
     }
 
     [ToolFact("sh", asRoot: true)]
+    [Trait(Tier.Name, Tier.System)]
     public async Task Roots_backup_has_the_decrypted_key_or_fails()
     {
         Create(FeatureLevels.Newest);
