@@ -289,7 +289,11 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     private bool Covers(AlarmException exception, Alarm alarm) =>
         exception.HoldsAt(_now) && exception.Rule == alarm.RuleId && exception.Where is null
         && (!exception.IsExact || exception.Key.Length == alarm.Key.Length)
-        && exception.Key.All(one => alarm.Key.Any(has => has.Field == one.Field && KeyNetwork.Covers(one.Field, one.Value, has.Value)));
+        && CoversKey(exception, alarm);
+
+    // Its lambdas allocate on entry, which the exceptions of other rules must not cost each alarm.
+    private static bool CoversKey(AlarmException exception, Alarm alarm) =>
+        exception.Key.All(one => alarm.Key.Any(has => has.Field == one.Field && KeyNetwork.Covers(one.Field, one.Value, has.Value)));
 
     private static string? KeyError(IEnumerable<ExceptionField> key) =>
         key.Select(one => KeyNetwork.ErrorIn(one.Field, one.Value)).FirstOrDefault(error => error is not null) is { } wrong
