@@ -104,7 +104,7 @@
   scenario: Fleet
   replicas: 4
   violates: [OnlyAgreed, Progress]
-  seed: 3
+  seed: 4
 
 - name: An agent follows a recovery that f cores confirm (A7)
   patches:

@@ -28,7 +28,7 @@
   scenario: Outputs
   replicas: 4
   violates: [OnlyAgreed]
-  seed: 51
+  seed: 103
 
 - name: Forged items are handed on with the true one (F4)
   patches:

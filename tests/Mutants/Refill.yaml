@@ -48,7 +48,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 3
+  seed: 18
 
 - name: A core reports as gone what it is fetching (F10)
   patches:
