@@ -48,8 +48,15 @@
 - name: Cuts for a deadline never back off (T1)
   patches:
     - file: src/Reb.Protocol/Order/TotalOrder.Reports.cs
-      find: '_backoff.IntervalFor(due, _options.BetweenCutsMs)'
+      find: '_backoff.IntervalFor(due.Value, Agreed.Time, _options.BetweenCutsMs)'
       replace: '_options.BetweenCutsMs'
+  test: CutTimingTests.Clocks_that_are_ahead_cause_few_cuts_and_the_deadline_is_still_met
+
+- name: A deadline that is far from agreed time gets prompt attempts (T1)
+  patches:
+    - file: src/Reb.Protocol/Order/DeadlineBackoff.cs
+      find: 'Math.Max(interval, shortfall)'
+      replace: 'interval'
   test: CutTimingTests.Clocks_that_are_ahead_cause_few_cuts_and_the_deadline_is_still_met
 
 - name: Load delays deadlines (T1)

@@ -189,7 +189,7 @@ public sealed partial class TotalOrder
         var due = DueDeadline(now, wall, effects);
         if (HasUrgentReason || due <= Agreed.Time || (due is not null && _open.Count > 0))
             return _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
-        if (due is not null) return _firstReport.PlusMilliseconds(_backoff.IntervalFor(due, _options.BetweenCutsMs));
+        if (due is not null) return _firstReport.PlusMilliseconds(_backoff.IntervalFor(due.Value, Agreed.Time, _options.BetweenCutsMs));
         if (_open.Count == 0) return null;
         return _firstReport.PlusMilliseconds(IsUnderLoad ? _options.BetweenBulkCutsMs : _options.BetweenCutsMs);
     }

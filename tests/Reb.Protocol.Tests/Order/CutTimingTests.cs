@@ -52,7 +52,7 @@ public sealed class CutTimingTests
         foreach (var replica in cluster.Replicas.Take(2)) replica.ClockLead = 10_000 * Millisecond;
         Deliver(cluster, 1);
         cluster.Run(5_100);
-        Assert.InRange((int)cluster.Replicas[0].Core.Agreed.Height, 10, 30);
+        Assert.InRange((int)cluster.Replicas[0].Core.Agreed.Height, 5, 17);
         Assert.True(cluster.Replicas[0].Core.Agreed.Time >= deadline);
     }
 
