@@ -310,3 +310,10 @@
       find: 'First(incarnation, seq)?.IsDelivered != false'
       replace: 'seq > 0'
   test: InitialIntakeTests.A_payload_that_is_held_and_not_delivered_is_not_read_as_the_batch
+
+- name: A replica keeps asking for a checkpoint that its source has replaced (T11)
+  patches:
+    - file: src/Reb.Protocol/Order/OrderTransfer.cs
+      find: '.Contains(from)) _timeOuts = TimeOutsPerPart;'
+      replace: '.Contains(from)) _timeOuts = 0;'
+  test: OrderTransferTests.Only_a_source_that_has_replaced_the_checkpoint_is_left_at_once

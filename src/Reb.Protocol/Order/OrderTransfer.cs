@@ -65,6 +65,8 @@ public sealed class OrderTransfer(ReplicaId self, Quorums quorums, int timeOutMs
     public Verdict OnOffer(ReplicaId from, in CheckpointOffer offer)
     {
         if (from.Index >= quorums.Replicas || from == self) return Verdict.NotEntitled;
+        // A source that has replaced the chosen checkpoint responds with its newer ones. Further requests to it would be in vain.
+        if (Chosen is not null && from == _source && !_offers.GetValueOrDefault(offer).Contains(from)) _timeOuts = TimeOutsPerPart;
         if (!IsActive || Chosen is not null) return Verdict.NotWanted;
         if (offer.Length < 1 || offer.Length > stateBytesMax) return Verdict.TooLarge;
         var who = _offers.GetValueOrDefault(offer);

@@ -135,7 +135,13 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
     private Verdict SendPart(ReplicaId from, in InstanceId wanted, in Digest state, int offset, in ClockReading now)
     {
         if (!MayServe(from, now)) return Verdict.Refused;
-        if (_checkpoints.OnFetch(from, wanted.Seq, state) is not { } kept) return Verdict.Old;
+        if (_checkpoints.OnFetch(from, wanted.Seq, state) is not { } kept)
+        {
+            foreach (var offer in _checkpoints.OffersAtRest())
+                _kernel.Send(from, TransferFrames.BuildOffer(_domain.Epoch, OrderKey, offer, FrameType.OrderCheckpointOffer));
+            return Verdict.Old;
+        }
+
         if (offset < 0 || _checkpoints.Store.ReadPart(kept, offset) is not { } part) return Verdict.Refused; // Perhaps not durable yet.
         _kernel.Send(from, TransferFrames.BuildPart(wanted, offset, part, FrameType.OrderCheckpointPart));
         return Verdict.Accepted;

@@ -93,6 +93,9 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
         return batches == 0 ? offers.Union(OfferBareStart(peer)) : offers;
     }
 
+    /// <summary>Returns the checkpoints that were made for peers. The query of one peer can replace what another is fetching.</summary>
+    public IEnumerable<CheckpointOffer> OffersAtRest() => store.OffersFrom(RestKey, 0);
+
     /// <summary>Stops offering the checkpoints of a wrong state.</summary>
     public void Withdraw()
     {
