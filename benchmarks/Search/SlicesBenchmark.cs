@@ -9,6 +9,8 @@ internal static class SlicesBenchmark
     /// <summary>The name on the command line.</summary>
     public const string Name = "slices";
 
+    private const int MaxIdleAttempts = 20; // Indexing the load takes a few of them.
+
     private const int EventsPerSecondOfRun = 1_000_000;
     private const double WarmJitShare = 0.05;
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(2);
@@ -35,12 +37,20 @@ internal static class SlicesBenchmark
             if (watch.Elapsed > run.WarmUp && round.JitShare < WarmJitShare) break;
         }
 
-        var first = searches;
+        var (first, idleAttempts) = (searches, 0);
         var busy = await CostOfAsync(domain, () => SearchAsync(TimeSpan.FromSeconds(run.Slices)));
         await Task.Delay(Round / 2, cancel); // Work that the searches left behind must not count as idle.
-        var idle = await CostOfAsync(domain, () => Task.Delay(run.WarmUp / 2, cancel));
         var (count, name) = (searches - first, $"{Name}: {cores} cores");
-        var net = busy.Cpu.Zip(idle.Cpu, (used, resting) => (used - (resting * (busy.Time / idle.Time))) / count).ToList();
+        List<double> net;
+        do
+        {
+            // A core that uses more at rest than in searches is still indexing or compiling.
+            var idle = await CostOfAsync(domain, () => Task.Delay(run.WarmUp / 2, cancel));
+            net = [.. busy.Cpu.Zip(idle.Cpu, (used, resting) => (used - (resting * (busy.Time / idle.Time))) / count)];
+        }
+        while (net.Min() <= 0 && ++idleAttempts < MaxIdleAttempts);
+
+        if (net.Min() <= 0) throw new BenchException("the cores did not come to rest, so the cost of a search is unknown");
         run.Request.Progress($"  {count} searches; the JIT compiler ran for {busy.JitShare:P0} of their CPU time");
         return
         [
