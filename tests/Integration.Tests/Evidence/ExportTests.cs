@@ -95,6 +95,8 @@ public sealed class ExportTests : IAsyncLifetime
     [Trait(Tier.Name, Tier.Deep)]
     public async Task An_analyst_gets_no_signature_without_a_key_and_one_administrator_cannot_release()
     {
+        // Only an administrator who is older than a record can approve its release.
+        await RunAsync(0, "domain", "add", "operator", "bob", "--role", "admin", "--yes");
         await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes");
         Assert.Matches("must run: massif evidence deal", await RunAsAsync("ann", 0, "incident", "keep", _incident));
         Assert.Matches("WITHOUT A SIGNATURE", await RunAsAsync("ann", 1, "evidence", "export", _incident, "--out", It.At("unsigned")));
@@ -105,7 +107,6 @@ public sealed class ExportTests : IAsyncLifetime
         await RunAsync(0, "evidence", "limits", "rule", "--records", "7");
         await PrintsAsync("rule +7 records", "evidence", "limits");
 
-        await RunAsync(0, "domain", "add", "operator", "bob", "--role", "admin", "--yes");
         await File.WriteAllTextAsync(It.At("new.yaml"), Domain.DomainText.Of(Reread()) + "approvals:\n  domain: {admins: 2}\n");
         await RunAsync(0, "domain", "apply", It.At("new.yaml"), "--yes");
         Assert.Matches("massif proposal sign", await RunAsync(0, "incident", "keep", _incident));
