@@ -55,7 +55,7 @@ public sealed class TenantKeyTests
         Assert.Contains("its key is destroyed", error, StringComparison.Ordinal);
 
         // Without spools, so that only the cold store has the late events.
-        foreach (var node in rig.Nodes) await InProcess.RunAsync("backup", "-c", it.NodeFile(node), it.At($"{node}.tgz"));
+        foreach (var node in rig.Nodes) await InProcess.RunAsync("backup", "-c", it.NodeFile(node), it.At($"{node}.tgz"), "--no-spool");
         await rig.LoseAsync(rig.Nodes);
         Assert.Equal(2, KeyFilesOf(it, "beta").Count); // No node's backup has it.
         (code, output, error) = await it.TryAsync("domain", "restore", old, "--yes");
