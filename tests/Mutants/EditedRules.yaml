@@ -1,8 +1,8 @@
 - name: An edit keeps state below level 4
   patches:
     - file: src/Replicated/Detection/Correlation.cs
-      find: '_domain.Has(Feature.EditsKeepState)'
-      replace: '_domain.Has(Feature.TypedFields)'
+      find: '_domain.Has(Feature.EditsKeepState) ?'
+      replace: '_domain.Has(Feature.TypedFields) ?'
   test: RewordedRuleTests.An_edit_keeps_counts_if_the_key_is_unchanged
 
 - name: An open alarm outlives a new severity
@@ -25,3 +25,10 @@
       find: 'learnsUntil += learnsLonger;'
       replace: 'learnsUntil += 0 * learnsLonger;'
   test: RewordedRuleTests.An_edit_keeps_learned_values_and_moves_the_end_of_learning
+
+- name: A change of rules drops the pending revisions of open alarms
+  patches:
+    - file: src/Replicated/Detection/Correlation.cs
+      find: '&& ChangedAlarms > 0)'
+      replace: '&& ChangedAlarms < 0)'
+  test: RewordedRuleTests.An_alarm_gets_its_pending_events_before_its_rule_is_replaced

@@ -248,11 +248,11 @@ public sealed class CorrelationEngine
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _state.Open.Changed;
 
-    /// <summary>Makes the revisions of all changes without waiting, at the end of a run that nothing follows.</summary>
-    public void Finish(ICorrelationOutput output)
+    /// <summary>Makes the revisions of all changes without waiting. Unless events can follow, those that cases hold count too.</summary>
+    public void Finish(ICorrelationOutput output, bool eventsCanFollow = false)
     {
         AdoptRules(output);
-        _state.Instances.Finish();
+        if (!eventsCanFollow) _state.Instances.Finish();
         FlushFindings(output);
         while (_state.Open.FirstDue is { } alarm) Tell(alarm, output);
     }

@@ -269,6 +269,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Replaces the rules at this position of the total order. Unchanged rules keep their state.</summary>
     internal void Replace(RuleSet rules, string text, long version)
     {
+        // The open alarms of a removed or changed rule end, and would lack the events since their last revision.
+        if (_domain.Has(Feature.EditsKeepState) && ChangedAlarms > 0) _engine.Finish(this, eventsCanFollow: true);
         (_rulesText, _rulesSigned) = (text, version);
         var state = new ArrayBufferWriter<byte>();
         _engine.Snapshot(state);

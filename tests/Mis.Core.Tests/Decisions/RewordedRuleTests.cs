@@ -83,6 +83,20 @@ public sealed class RewordedRuleTests
         Assert.Equal(alarms, rig.State.Correlation.Store.After(0, 100).Alarms.Length);
     }
 
+    [Theory]
+    [InlineData(4, "alarmed 3, alarmed 4")]
+    [InlineData(3, "alarmed 3")]
+    public void An_alarm_gets_its_pending_events_before_its_rule_is_replaced(int level, string revisions)
+    {
+        var rig = new DecisionRig(level);
+        Assert.Null(rig.Order(DecisionKind.Rules, "operator", RulesWith("One", 3)));
+        SendOnly(rig, "alarmed", "alarmed", "alarmed", "alarmed");
+        Assert.Equal(1, rig.State.Correlation.ChangedAlarms);
+        var other = RulesWith("One", 3).Replace("id: one", "id: two", StringComparison.Ordinal);
+        Assert.Null(rig.Order(DecisionKind.Rules, "operator", other));
+        Assert.Equal(revisions, string.Join(", ", Revisions(rig)));
+    }
+
     private static IEnumerable<string> Revisions(DecisionRig rig) =>
         rig.State.Correlation.Store.After(0, 100).Alarms.Select(stored => stored.Read())
             .Select(alarm => $"{alarm.Key[0].Value} {alarm.Count}").Order(StringComparer.Ordinal);
@@ -91,6 +105,16 @@ public sealed class RewordedRuleTests
         $"rules: [{{id: one, version: 1, title: {title}, where: exists user.name, key: [user.name], threshold: {threshold}}}]";
 
     private void Send(DecisionRig rig, params string[] users)
+    {
+        SendOnly(rig, users);
+        for (var cut = 0; cut < 2; cut++) // Until pending revisions are due.
+        {
+            rig.State.Correlation.BeginCut((rig.Second += 5) * Second);
+            rig.State.Correlation.EndCut();
+        }
+    }
+
+    private void SendOnly(DecisionRig rig, params string[] users)
     {
         var batch = new BatchBuilder();
         foreach (var user in users)
@@ -107,10 +131,5 @@ public sealed class RewordedRuleTests
         correlation.BeginCut(++rig.Second * Second);
         correlation.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
         correlation.EndCut();
-        for (var cut = 0; cut < 2; cut++) // Until pending revisions are due.
-        {
-            correlation.BeginCut((rig.Second += 5) * Second);
-            correlation.EndCut();
-        }
     }
 }
