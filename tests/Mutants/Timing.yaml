@@ -174,7 +174,7 @@
   scenario: Timely
   replicas: 4
   violates: [TimeOrder]
-  seed: 35
+  seed: 67
 
 - name: Every batch waits for the frontier (T10)
   patches:
