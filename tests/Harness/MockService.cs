@@ -49,7 +49,7 @@ public class MockService : IAsyncDisposable
 
     public bool SendsDate { get; set; } = true;
 
-    /// <summary>Gets or sets what replaces responses; it returns null to let the service respond.</summary>
+    /// <summary>Replaces responses, or returns null to let the service respond.</summary>
     public Func<MockRequest, MockResponse?>? Fault { get; set; }
 
     public ConcurrentQueue<MockRequest> Requests { get; } = [];

@@ -54,7 +54,7 @@ internal sealed class MailServer : IAsyncDisposable
     /// <summary>Gets or sets whether it refuses every mail for the size that the client announces.</summary>
     public bool RefusesSize { get; set; }
 
-    /// <summary>Gets or sets what happens after it has taken a mail, and before it says so.</summary>
+    /// <summary>Runs after the server has accepted a mail, and before it replies.</summary>
     public Action? BeforeReply { get; set; }
 
     public static async Task<MailServer> StartAsync(X509Certificate2? certificate = null, bool isSecure = false)
