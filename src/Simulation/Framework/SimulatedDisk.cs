@@ -262,6 +262,7 @@ public sealed class SimulatedDisk : IDisk
         _waiting.Clear();
         _waitingSyncs.Clear();
         UsedBytes = 0;
+        Error = null; // As with real files, only the process whose write failed knows of it.
         foreach (var name in _files.Keys.ToArray())
         {
             var contents = _files[name];

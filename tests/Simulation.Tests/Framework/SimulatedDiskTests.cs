@@ -75,6 +75,20 @@ public sealed class SimulatedDiskTests
     }
 
     [Fact]
+    public void The_error_of_a_full_disk_ends_with_its_process()
+    {
+        var disk = Disk(1);
+        disk.TotalBytes = 2;
+        disk.Append("a", new byte[] { 1, 2, 3 });
+        disk.Sync(1);
+        Assert.False(disk.CompleteSync(1));
+
+        disk.KillProcess();
+
+        Assert.Null(disk.Error);
+    }
+
+    [Fact]
     public void A_deleted_file_may_come_back_after_a_power_cut_but_not_after_a_sync()
     {
         var cameBack = false;
