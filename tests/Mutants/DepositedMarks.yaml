@@ -62,3 +62,10 @@
       find: 'votes.IsComplete || now >= _end'
       replace: 'votes.IsComplete || _end < default(Instant)'
   test: CoreMarksTests.Without_cores_an_input_starts_after_ten_seconds_and_later_responses_change_nothing
+
+- name: 'R20: the marks of a start reach the cores only five seconds later'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkDepositor.cs
+      find: 'NewCoreRefreshMilliseconds = 500;'
+      replace: 'NewCoreRefreshMilliseconds = 5_000;'
+  test: CoreMarksTests.A_new_link_repeats_the_marks_sooner_than_a_change

@@ -14,6 +14,9 @@ internal sealed class MarkDepositor(SourceHost source)
     // A refresh follows changes after this time, and one more millisecond for each mark: at most 26 KB/s.
     private const int RefreshMilliseconds = 5_000;
 
+    // A new link may have lost deposits, such as those of a start. The milliseconds per mark still bound the rate if a link flaps.
+    private const int NewCoreRefreshMilliseconds = 500;
+
     // Without changes, a refresh only serves cores that have lost their marks.
     private const int IdleRefreshMilliseconds = 600_000;
 
@@ -25,12 +28,18 @@ internal sealed class MarkDepositor(SourceHost source)
     private Instant _refreshedAt;
     private int _refreshedMarks;
     private bool _hasChanged;
+    private bool _hasNewCore;
     private bool _isEmpty = true;
 
     /// <summary>Gets when the next refresh is due; null while the stream has no marks.</summary>
-    public Instant? NextDeadline => _isEmpty
-        ? null
-        : _refreshedAt.PlusMilliseconds(_hasChanged ? RefreshMilliseconds + _refreshedMarks : IdleRefreshMilliseconds);
+    public Instant? NextDeadline => _isEmpty ? null : _refreshedAt.PlusMilliseconds(MillisecondsToRefresh);
+
+    private int MillisecondsToRefresh => (_hasNewCore, _hasChanged) switch
+    {
+        (true, _) => NewCoreRefreshMilliseconds + _refreshedMarks,
+        (_, true) => RefreshMilliseconds + _refreshedMarks,
+        _ => IdleRefreshMilliseconds,
+    };
 
     /// <summary>A batch has advanced these marks.</summary>
     public void OnPublished(ulong batch, SourceMark[] marks)
@@ -40,7 +49,7 @@ internal sealed class MarkDepositor(SourceHost source)
     }
 
     /// <summary>A core may have missed deposits, because a link or an epoch is new.</summary>
-    public void OnNewCore() => _hasChanged = true;
+    public void OnNewCore() => _hasNewCore = !_isEmpty;
 
     /// <summary>Sends the marks of the batches that may leave. Before that, another batch could still get their number (R0).</summary>
     public void EndTurn(Instant now)
@@ -67,6 +76,7 @@ internal sealed class MarkDepositor(SourceHost source)
         var marks = source.Machine is null ? source.Marks.ToArray() : [];
         (_refreshedAt, _refreshedMarks, _isEmpty) = (now, marks.Length, marks.Length == 0);
         _hasChanged = source.LastReleasedBatch < source.LastBatch; // The cores may drop a deposit while it waits for its batch.
+        _hasNewCore = false;
         if (_isEmpty) return;
         if (_waiting.Count == WaitingMax || _waiting.Sum(one => one.Marks.Length) >= marks.Length) _waiting.Clear();
         Enqueue(source.LastBatch, marks);

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Tests.Tenants;
 using Massif.Reb.Marks;
 using Massif.Reb.Overlay;
@@ -56,6 +57,22 @@ public sealed class CoreMarksTests
         var deposits = Sent(edge, EnvelopeContent.MarkDeposit);
         Assert.NotEmpty(deposits);
         Assert.Equal([new(Origin, 5)], MarkDeposit.Read(deposits[0])!.Marks);
+    }
+
+    [Fact]
+    public void A_new_link_repeats_the_marks_sooner_than_a_change()
+    {
+        using var edge = new SharedEdge();
+        Read(edge, 5);
+        edge.Pass(500);
+        var start = edge.Now.Now;
+        var depositor = new MarkDepositor(edge.Host.Source);
+        depositor.EndTurn(start);
+        Assert.True(depositor.NextDeadline > start.PlusMilliseconds(4_000));
+
+        depositor.OnNewCore();
+
+        Assert.True(depositor.NextDeadline < start.PlusMilliseconds(1_000));
     }
 
     [Fact]
