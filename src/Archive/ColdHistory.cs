@@ -69,7 +69,7 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     public void Expire(DateTimeOffset now, FutureObjects future)
     {
         var holds = retention.Held.Current;
-        AwaitsHolds = !files.Cold.Channels.All(
+        AwaitsHolds = !files.Cold.Channels.Where(retention.MayExpire).All(
             channel => TryExpireOldest(channel, holds, now, future) && TryExpireAfterHolds(channel, holds, now));
     }
 

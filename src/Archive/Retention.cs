@@ -50,6 +50,9 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Returns the time before which events are older than some days. For any thread.</summary>
     public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _clock.Cutoff(now, TimeSpan.FromDays(days));
 
+    /// <summary>Returns false while a new archive has only copied history, and so cannot tell whether its clock is ahead.</summary>
+    public bool MayExpire(string channel) => _clock.IsSupportedFor(TimeSpan.FromDays(DaysOf(channel)));
+
     /// <summary>Returns the space on the core that the files need while they wait for members.</summary>
     public static long MarginOf(ArchiveOptions options) => 4 * options.PackedFileBytes;
 
@@ -94,6 +97,7 @@ internal sealed class Retention(ArchiveOptions options)
 
         // A file with a wrong time is no newer than those after it, which were stamped after a reset of agreed time.
         var lastOld = packed.Where(file => file.Ordered < cutoffs[DaysOf(file.Channel)]).GroupBy(file => file.Channel)
+            .Where(files => MayExpire(files.Key))
             .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
         var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
         var (held, later) = Held.Among(packed, fresh, holds);

@@ -54,6 +54,9 @@ public sealed class ExpiryClock
     /// <summary>Returns the time to compare with if data is kept for an age. It is never after the wall clock's last reading.</summary>
     public long TimeFor(long age) => IsNew ? 0 : _elapsed + OffsetWithin(age);
 
+    /// <summary>Returns whether a timestamp or enough running time supports <see cref="TimeFor"/>, not just the wall clock.</summary>
+    public bool IsSupportedFor(long age) => _newestStamp != Unknown || _elapsed >= age;
+
     /// <summary>Passes its state to a function that stores it. If that throws, <see cref="NeedsSave"/> does not change.</summary>
     public void Save(Action<byte[]> write)
     {

@@ -38,6 +38,13 @@ public sealed class ExpiryClockFile(string path, TimeProvider time)
         return DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick) - age;
     }
 
+    /// <inheritdoc cref="ExpiryClock.IsSupportedFor"/>
+    public bool IsSupportedFor(TimeSpan age)
+    {
+        using var scope = _gate.EnterScope();
+        return _clock.IsSupportedFor(age.Ticks * TimeSpan.NanosecondsPerTick);
+    }
+
     private static long NanosecondsOf(DateTimeOffset moment) => (moment - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
 
     private static byte[] Read(string file)

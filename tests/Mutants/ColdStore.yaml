@@ -89,6 +89,20 @@
   violates: [Searchable, Recovered, Restored]
   seed: 10023
 
+- name: A new core expires the objects that it adopts by its wall clock
+  patches:
+    - file: src/Archive/ColdHistory.cs
+      find: '.Where(retention.MayExpire)'
+      replace: ''
+  test: NewArchiveClockTests.Adopted_objects_expire_only_when_it_has_run_for_their_retention
+
+- name: A new core expires the events that it copies by its wall clock
+  patches:
+    - file: src/Archive/Retention.cs
+      find: '.Where(files => MayExpire(files.Key))'
+      replace: ''
+  test: NewArchiveClockTests.Copied_events_stay
+
 - name: The catalog never expires
   patches:
     - file: src/Archive/ColdHistory.cs
