@@ -267,6 +267,13 @@
       replace: 'if (successor is { Core: "" } && Shortfall'
   test: ReplacementRuleTests.A_successor_must_keep_as_much
 
+- name: A liar's claim lets a second core go while the first cannot fill its gap
+  patches:
+    - file: src/Domain/Archives/ReplacementRule.cs
+      find: 'covering <= 2 * faults'
+      replace: 'covering <= faults'
+  test: ReplacementRuleTests.A_gap_that_the_others_do_not_fill_makes_their_claims_doubtful
+
 - name: f cores vouch for an object
   patches:
     - file: src/Mis.Core/Cold/Adoption/ColdTimeline.cs

@@ -62,12 +62,19 @@ public static class ReplacementRule
             if (OldestOf(leaving, channel) is not { } oldest) continue;
             var cutoff = leaving.CutoffOf(channel, now);
             var needed = oldest > cutoff ? oldest : cutoff;
+            var events = Invariant($"the events{(channel.Length == 0 ? "" : $" of {channel}")} since {needed:u}");
             var covering = remaining.Count(core => Covers(core, channel, needed, now));
-            if (covering > faults) continue;
-            var events = channel.Length == 0 ? "the events" : $"the events of {channel}";
-            return new(
-                Invariant($"a search needs {faults + 1} cores, but without {leaving.Core} only {covering} would have {events} ")
-                + Invariant($"since {needed:u}"), IsAboutSettings: false);
+            if (covering <= faults)
+            {
+                return new(
+                    Invariant($"a search needs {faults + 1} cores, but without {leaving.Core} only {covering} would have {events}"),
+                    IsAboutSettings: false);
+            }
+
+            // If f + 1 correct cores had the events, the gap would have been filled. So f of those that claim to may be lying.
+            var unfilled = remaining.FirstOrDefault(core => core.HasGap && !Covers(core, channel, needed, now));
+            if (unfilled is not null && covering <= 2 * faults)
+                return new($"{unfilled.Core} has not been able to copy {events} from the other cores", IsAboutSettings: false);
         }
 
         return null;

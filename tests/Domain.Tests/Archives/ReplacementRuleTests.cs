@@ -49,6 +49,17 @@ public sealed class ReplacementRuleTests
         Assert.Equal(isAllowed, Reason(Core(Long, leaving), Long, others) is null);
     }
 
+    [Theory]
+    [InlineData(3, false)]
+    [InlineData(4, true)] // Even without a liar, f + 1 have the events.
+    public void A_gap_that_the_others_do_not_fill_makes_their_claims_doubtful(int remaining, bool isAllowed)
+    {
+        var unfilled = Core(Long, 10) with { Core = "core2", HasGap = true };
+        var reason = Reason(Core(Long, 100), Long, [unfilled, .. Enumerable.Repeat(Core(Long, 100), remaining - 1)]);
+        Assert.Equal(isAllowed, reason is null);
+        if (!isAllowed) Assert.StartsWith("core2 has not been able to copy the events", reason, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_channel_with_its_own_files_must_be_covered_too()
     {
