@@ -22,11 +22,11 @@ internal static class HolePeriods
         {
             var previous = catalog.Find(channel, 0, hole.First - 1).FirstOrDefault();
             var ends = holds.Select(hold => hold.Until).OfType<DateTimeOffset>().ToList();
-            List<DateTimeOffset> starts = previous is null ? ends : [ColdObject.TimeOf(previous.Ordered)];
+            List<DateTimeOffset> starts = previous is null ? ends : [ColdObject.TimeOf(previous.Ordered), .. ends];
             foreach (var since in starts)
             {
-                // A held period stays also without an object here, which this core may not have adopted yet.
-                var limits = holds.Where(hold => previous is null && !(hold.Until <= since)).Select(hold => hold.KeptSince);
+                // A held period stays also without an object here. The store may have one that this core has not adopted.
+                var limits = holds.Where(hold => !(hold.Until <= since)).Select(hold => hold.KeptSince);
                 var until = limits.Append(FindNextTime(catalog, channel, since) ?? cutoff).Append(cutoff).Min();
                 if (since < until) yield return new(channel, since, until);
             }

@@ -172,6 +172,29 @@ public sealed class HoleTests
         Assert.Equal(core.Events(), restored.Events());
     }
 
+    // The store can have objects there that no catalog lists, such as those that a restore has left behind.
+    [Fact]
+    public void A_held_period_within_a_hole_is_needed()
+    {
+        using var store = new MemoryStore();
+        using var core = new ColdCore(store);
+        var (since, until) = (core.Now.AddDays(5), core.Now.AddDays(6));
+        core.Open.Held.Source = _holds;
+        _holds.Current = [new(null, core.Now, core.Now.AddMinutes(10)), new(null, since, until)];
+        foreach (var days in new[] { 1, 100, 0 })
+        {
+            core.Add(20);
+            core.Offload();
+            core.Archive.Time.Pass(TimeSpan.FromDays(days));
+        }
+
+        var unneeded = core.Tier.ListUnneeded(core.Now).ToList();
+
+        Assert.DoesNotContain(unneeded, period => period.Since < until && period.Until > since);
+        Assert.Contains(unneeded, period => period.Until <= since);
+        Assert.Contains(unneeded, period => period.Since >= until);
+    }
+
     private static DateTimeOffset DayOf(int day) => DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100).AddDays(day);
 
     private static HashSet<int> Days(int first, int last) => [.. Enumerable.Range(first, last - first + 1)];
