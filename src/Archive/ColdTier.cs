@@ -255,6 +255,20 @@ public sealed class ColdTier : IColdHost
         bool CanAdopt(ColdObject entry) => _history.CanAdopt(entry, _archive.View);
     }
 
+    /// <summary>Puts a trusted object in place of a damaged one with the same positions. Returns whether it has.</summary>
+    /// <remarks>A repair can cut the same events differently, and leaves the earlier object in the store.</remarks>
+    /// <exception cref="IOException">The store does not work, or a key is missing.</exception>
+    public async Task<bool> SubstituteAsync(ColdObject entry, DateTimeOffset now, CancellationToken cancel)
+    {
+        var damaged = _archive.View.Cold.Find(entry.Channel, entry.Last, entry.Last).FirstOrDefault(Damages.Contains);
+        if (damaged is null || damaged.Hash == entry.Hash || ContentsOf(damaged) != ContentsOf(entry)) return false;
+        if (await _writer.LocateAsync(entry, ColdDepth.Table, now, cancel) is not { } intact) return false;
+        _archive.Change(() => _history.Replace(damaged, intact));
+        return _archive.View.HasObject(intact);
+
+        static (ulong, ulong, long, string, bool) ContentsOf(ColdObject one) => (one.First, one.Last, one.Events, one.Except, one.IsMixed);
+    }
+
     List<ArchiveBlock>? IColdHost.FindLocal(ColdObject entry)
     {
         var blocks = _archive.Locked(() => _files.PackedAt(entry.Channel, entry.First, entry.Last).ToList());

@@ -341,3 +341,20 @@
       find: ' && Domain.Nodes[edge].Serves.Count == 0'
       replace: ''
   test: TenantEdgeTests.A_full_default_tenant_stops_an_edge_of_the_provider_unless_that_serves_others
+
+- name: A hold within a hole keeps no object that the catalogs lack
+  patches:
+    - file: src/Archive/Holds/HolePeriods.cs
+      find: 'holds.Where(hold => !(hold.Until <= since))'
+      replace: 'holds.Where(hold => previous is null && !(hold.Until <= since))'
+  test: HoleTests.A_held_period_within_a_hole_is_needed
+
+- name: An adoption leaves a lost object although an earlier one has its events
+  patches:
+    - file: src/Archive/ColdTier.cs
+      find: 'damaged.Hash == entry.Hash ||'
+      replace: 'damaged.Hash != entry.Hash ||'
+  scenario: Holds
+  replicas: 4
+  violates: [Recovered]
+  seed: 390152989

@@ -31,6 +31,12 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
         await RequireSealedGapsAsync(cancel);
         var judged = offered.Select(found => found.Entry is null ? null : timeline.Judge(found)).ToList();
         var verdicts = judged.ConvertAll(Refuse);
+        for (var i = 0; i < verdicts.Count; i++)
+        {
+            var mayReplace = verdicts[i] == ColdVerdict.Present && !archive.View.HasObject(judged[i]!.Entry);
+            if (mayReplace && await Tier.SubstituteAsync(judged[i]!.Entry, time.GetUtcNow(), cancel)) verdicts[i] = ColdVerdict.Adopted;
+        }
+
         var wanted = judged.Where((_, index) => verdicts[index] is null).Select(judgment => judgment!.Entry).ToList();
 
         // The shared channels go first, because their entries tell which channels have objects of their own.

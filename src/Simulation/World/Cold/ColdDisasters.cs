@@ -19,6 +19,14 @@ internal sealed class ColdDisasters(ColdWorld world, Prng prng)
         else if (world.Plan.Has(ColdOccurrence.AdoptionFromStore) && prng.OneIn(120)) LoseArchives();
     }
 
+    /// <summary>Offers the objects that end where a lost one does, as an operator must try before it accepts the loss.</summary>
+    public void AdoptSubstitutes()
+    {
+        var lost = world.CorrectCores.SelectMany(core => core.ListAll())
+            .Where(entry => entry.IsDamaged && world.Store.IntactCopiesOf(entry).Count == 0).ToList();
+        if (lost.Count > 0) Adopt(offered => lost.Exists(entry => entry.Channel == offered.Channel && entry.Last == offered.Last));
+    }
+
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
 
     private void TakeBackup()
@@ -72,16 +80,16 @@ internal sealed class ColdDisasters(ColdWorld world, Prng prng)
         for (var writeOffs = -1; writeOffs < world.WriteOffs.Count; world.Operator.WriteOffLosses())
         {
             writeOffs = world.WriteOffs.Count;
-            Adopt();
+            Adopt(_ => true);
         }
 
         world.Checker.CheckCameBack(expected);
     }
 
-    private void Adopt()
+    private void Adopt(Func<ColdObject, bool> isOffered)
     {
         var inventory = CreateInventory(DateTimeOffset.UnixEpoch, ColdTimeline.Of([world.Domain], origin: null));
-        var found = Scan(inventory).FindAll(one => one.Entry is not null);
+        var found = Scan(inventory).FindAll(one => one.Entry is { } entry && isOffered(entry));
         var timeline = Wait(new LedgerTimeline(world.Domain.Name).ReadAsync(world.History.OpenLedger(), CancellationToken.None));
         foreach (var core in world.CorrectCores)
         {

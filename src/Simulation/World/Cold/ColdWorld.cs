@@ -198,6 +198,7 @@ public sealed class ColdWorld : IDisposable
         RunFor(RepairTime, ColdPlan.Tick, RunCores);
         Checker.CheckSearchable(SearchAll()); // It also reveals altered objects, which are repaired next.
         RunFor(RepairTime, ColdPlan.Tick, RunCores);
+        _disasters.AdoptSubstitutes();
         Operator.WriteOffLosses();
         RunFor(CatchUpTime, ColdPlan.Tick, RunCores);
         Checker.CheckRecovered(SearchAll());
