@@ -146,7 +146,7 @@ public sealed class ArchiveLosses
 
     private IEnumerable<LostSpan> LostObjects(ArchiveView view, string channel)
     {
-        var lost = _marks.Lost(channel, view.WriteOffs);
+        var lost = _marks.Lost(channel, view.WriteOffs, view.Cold);
         var pagesRead = 0;
         foreach (var page in view.Cold.Pages[channel].Reverse())
         {

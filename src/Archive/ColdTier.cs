@@ -55,7 +55,7 @@ public sealed class ColdTier : IColdHost
         get
         {
             var (view, (fetched, requests, verified)) = (_archive.View, Reader.Counts);
-            var damaged = Damages.Marks.CountOpen(view.WriteOffs);
+            var damaged = Damages.Marks.CountOpen(view.WriteOffs, view.Cold);
             var error = _jobs.Select(job => job.Error).FirstOrDefault(text => text is not null);
             if (damaged > 0 || view.WriteOffs.IsEmpty) error = _keyError ?? error;
             if (damaged > 0) error ??= DescribeDamage(view.WriteOffs);

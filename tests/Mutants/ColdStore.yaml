@@ -322,3 +322,10 @@
       find: '_requestedEnd = position;'
       replace: '_requestedEnd = null;'
   test: ReplacedCoreTests.Two_cores_sign_each_position_alike
+
+- name: A write-off of the end of a lost object hides all of its loss
+  patches:
+    - file: src/Archive/Cold/WriteOffSet.cs
+      find: 'where entry.First < run.First'
+      replace: 'where entry.First > run.First'
+  test: ColdLossTests.An_object_of_which_only_the_end_is_written_off_stays_lost

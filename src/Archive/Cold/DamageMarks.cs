@@ -34,7 +34,7 @@ internal sealed class DamageMarks
     private readonly SortedDictionary<string, SortedList<ulong, DamageKind>> _channels = new(StringComparer.Ordinal);
     private readonly string? _path;
     private long _version, _savedVersion;
-    private (long Version, WriteOffSet? WriteOffs, int Count) _open;
+    private (long Version, WriteOffSet? WriteOffs, IReadOnlySet<(string, ulong)>? InPart, int Count) _open;
 
     /// <summary>Reads the marks of an archive. Without a directory, they stay in memory.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -107,9 +107,10 @@ internal sealed class DamageMarks
     }
 
     /// <summary>Returns the ascending last positions of a channel's objects that cannot be read and are not written off.</summary>
-    public List<ulong> Lost(string channel, WriteOffSet writeOffs)
+    public List<ulong> Lost(string channel, WriteOffSet writeOffs, ColdCatalog catalog)
     {
-        lock (_gate) return [.. Open(channel, writeOffs).Where(mark => mark.Value != DamageKind.Moved).Select(mark => mark.Key)];
+        var inPart = writeOffs.FindCoveredInPart(catalog);
+        lock (_gate) return [.. Open(channel, writeOffs, inPart).Where(mark => mark.Value != DamageKind.Moved).Select(mark => mark.Key)];
     }
 
     /// <summary>Returns whether an object that ends at some positions cannot be read, even if it is written off.</summary>
@@ -128,12 +129,13 @@ internal sealed class DamageMarks
     }
 
     /// <summary>Returns the number of marks that are not written off.</summary>
-    public int CountOpen(WriteOffSet writeOffs)
+    public int CountOpen(WriteOffSet writeOffs, ColdCatalog catalog)
     {
+        var inPart = writeOffs.FindCoveredInPart(catalog);
         lock (_gate)
         {
-            if (_open.Version != _version || _open.WriteOffs != writeOffs)
-                _open = (_version, writeOffs, _channels.Keys.Sum(channel => Open(channel, writeOffs).Count()));
+            if (_open.Version != _version || _open.WriteOffs != writeOffs || _open.InPart != inPart)
+                _open = (_version, writeOffs, inPart, _channels.Keys.Sum(channel => Open(channel, writeOffs, inPart).Count()));
             return _open.Count;
         }
     }
@@ -184,10 +186,11 @@ internal sealed class DamageMarks
         return low;
     }
 
-    private IEnumerable<KeyValuePair<ulong, DamageKind>> Open(string channel, WriteOffSet writeOffs)
+    private IEnumerable<KeyValuePair<ulong, DamageKind>> Open(string channel, WriteOffSet writeOffs, IReadOnlySet<(string, ulong)> inPart)
     {
         var writtenOff = writeOffs.Of(channel);
-        return (_channels.GetValueOrDefault(channel) ?? []).Where(mark => !writtenOff.Contains(mark.Key, mark.Key));
+        var marks = _channels.GetValueOrDefault(channel) ?? [];
+        return marks.Where(mark => !writtenOff.Contains(mark.Key, mark.Key) || inPart.Contains((channel, mark.Key)));
     }
 
     // A corrupt file must not close the archive. The comparison at startup finds the missing objects again, and the scrub the others.

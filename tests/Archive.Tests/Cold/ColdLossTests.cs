@@ -181,6 +181,20 @@ public sealed class ColdLossTests : IDisposable
         Assert.Equal((other.First, other.Last), Lost.Select(span => (span.First, span.Last)).Single());
     }
 
+    // The other cores may have cut the same events differently, so that they have lost less.
+    [Fact]
+    public void An_object_of_which_only_the_end_is_written_off_stays_lost()
+    {
+        _core.Offload();
+        var (entry, _) = Lose(1);
+        Compare();
+
+        _core.Open.SetWriteOffs([new("", entry.First + 1, entry.Last)]);
+
+        Assert.True(_core.Tier.Status is { Damaged: 1, WrittenOff: 0, Error: not null });
+        Assert.Equal((entry.First, entry.Last), Lost.Select(span => (span.First, span.Last)).Single());
+    }
+
     [Fact]
     public void A_written_off_gap_does_not_hide_the_history_before_it_from_a_core_or_from_its_successor()
     {
