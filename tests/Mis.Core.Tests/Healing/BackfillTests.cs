@@ -135,7 +135,9 @@ public sealed class BackfillTests
     public void Retention_ends_the_backfill_and_what_it_has_deleted_is_not_fetched_again(int days, bool isSmall)
     {
         using var history = new TestHistory();
-        var (whole, core) = (history.Core(), history.Core(_ => true, options => options with { Days = days }));
+        var whole = history.Core();
+        // Nothing expires before a core has an event of its own.
+        var core = history.Core(position => position < TestHistory.Last - 1, options => options with { Days = days });
         var (stingy, unlimited) = (whole.Lying(copy => copy.From(copy.Batches[^1].Position)), history.Core(_ => true));
         unlimited.Heal(stingy);
         if (isSmall) core.LimitBytes = unlimited.Archive.Range.Bytes / 2;

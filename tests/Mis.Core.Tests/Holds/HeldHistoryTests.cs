@@ -51,7 +51,7 @@ public sealed class HeldHistoryTests : IDisposable
     [Fact]
     public void A_core_that_expires_what_it_has_just_fetched_still_goes_on_to_the_held_events()
     {
-        var late = Core(keepsApart: false, lacks: _ => true);
+        var late = Core(keepsApart: false, lacks: position => position < TestHistory.Last - 1);
         late.Heal(_history.Core().Source);
         Assert.InRange(late.Archive.Range.First, 1UL, 10UL);
         Assert.True(late.Archive.Range.Expired.Covers("", 25, 30));
