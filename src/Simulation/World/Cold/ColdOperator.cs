@@ -80,6 +80,7 @@ internal sealed class ColdOperator(ColdWorld world, Prng prng)
     private void ChangeRetention()
     {
         Configure();
+        world.Checker.NoteExpiry(); // A shorter retention applies at once.
         world.Context.Note(ColdOccurrence.RetentionChange, Retention.DescribeDays());
         foreach (var core in world.Cores.Where(core => core.IsUp))
         {
