@@ -42,6 +42,8 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
 
     private string Data => Path.Combine(home, "data");
 
+    private string NodeDomainFile => Path.Combine(NodeHome, "domain.yaml");
+
     private DescriptionFiles NodeDescriptions => new(Path.Combine(NodeHome, "data"));
 
     private string RemovedFile => Path.Combine(Data, "removed");
@@ -129,13 +131,21 @@ internal sealed class StartWarden(string id, string home, ILogger logger)
     // It watches the node's files, so that idle wardens cause no requests to the cores.
     private async Task WaitForLaterEpochAsync(uint epoch, CancellationToken cancel)
     {
-        while (DescriptionFiles.EpochOf(NodeDescriptions.Newest() ?? "") <= epoch) await Task.Delay(PollInterval, cancel);
+        DateTime? checkedVersion = null;
+        while (DescriptionFiles.EpochOf(NodeDescriptions.Newest() ?? "") <= epoch)
+        {
+            // A node that finds a later epoch in its domain.yaml continues with that, and stores no description of it.
+            var version = File.GetLastWriteTimeUtc(NodeDomainFile);
+            if (version != checkedVersion && DomainDescription.Load(NodeDomainFile).Domain?.Epoch > epoch) return;
+            checkedVersion = version;
+            await Task.Delay(PollInterval, cancel);
+        }
     }
 
     // The cores refuse a warden that was removed, so it learns of that from its node.
     private bool IsRemovedForNode()
     {
-        var (ofNode, _) = NodeConfig.LoadDomain(Path.Combine(NodeHome, "domain.yaml"), NodeDescriptions);
+        var (ofNode, _) = NodeConfig.LoadDomain(NodeDomainFile, NodeDescriptions);
         return ofNode is not null && ofNode.Find(id)?.StartWarden is null;
     }
 

@@ -30,8 +30,10 @@ public sealed class StartWardenTests
         await edge.ControlAsync("restart");
         await edge.WatchedAsync();
 
+        domain.Process("edge1").Freeze(); // So only its domain.yaml has the next epoch.
         await domain.ChangeAsync("domain", "remove", "edge1", "--warden");
         await Wait.ForAsync(edge.Attesting);
+        domain.Process("edge1").Resume();
     }
 
     [Fact]
