@@ -155,6 +155,9 @@ public sealed class EventArchive : IDisposable
     /// <inheritdoc cref="Retention.Cutoff"/>
     public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _retention.Cutoff(now, days);
 
+    /// <inheritdoc cref="Retention.SkipTimeGaps"/>
+    public void SkipTimeGaps(Func<IReadOnlyList<(long From, long To)>> read) => _retention.SkipTimeGaps(read);
+
     /// <summary>
     /// Returns the bytes of the archive that depend on a member. For a leaving one, 0 means that it can be removed. For any thread.
     /// </summary>

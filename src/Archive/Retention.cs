@@ -47,6 +47,9 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Notes the agreed time of the newest events, so that they stay even if the core's clock is far ahead of it.</summary>
     public void NoteNewest(long ordered) => _clock.Note(DateTimeOffset.UnixEpoch.AddTicks(ordered / TimeSpan.NanosecondsPerTick));
 
+    /// <summary>Sets the function that returns the gaps in agreed time, which do not count toward the age of copied history.</summary>
+    public void SkipTimeGaps(Func<IReadOnlyList<(long From, long To)>> read) => _clock.ReadGaps = read;
+
     /// <summary>Returns the time before which events are older than some days. For any thread.</summary>
     public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _clock.Cutoff(now, TimeSpan.FromDays(days));
 

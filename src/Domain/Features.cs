@@ -293,6 +293,9 @@ public enum Feature
 
     /// <summary>Outputs to Microsoft Teams and PagerDuty.</summary>
     PagingOutputs,
+
+    /// <summary>The cores keep the periods that agreed time has skipped, so that a new core expires nothing early.</summary>
+    TimeGaps,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

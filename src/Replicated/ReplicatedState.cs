@@ -96,6 +96,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedSchedules.Create(this, feed));
         Add(ReplicatedOutages.Create(this));
         AddShared(() => ReplicatedTime.Create(this));
+        AddShared(ReplicatedTime.CreateGaps);
         AddShared(() => ReplicatedOutages.CreateDivergence(this));
         AddShared(() => ReplicatedAttestations.CreateStarts(this));
         AddShared(() => ReplicatedRenewals.Create(this));

@@ -54,6 +54,26 @@ public sealed class ExpiryClock
     /// <summary>Returns the time to compare with if data is kept for an age. It is never after the wall clock's last reading.</summary>
     public long TimeFor(long age) => IsNew ? 0 : _elapsed + OffsetWithin(age);
 
+    /// <summary>Returns how much of the time before its first reading must not count toward an age.</summary>
+    /// <param name="age">How long the data is kept.</param>
+    /// <param name="gaps">The steps and the downtime that other nodes have seen, oldest first.</param>
+    public long InheritedLag(long age, IReadOnlyList<(long From, long To)> gaps)
+    {
+        ArgumentNullException.ThrowIfNull(gaps);
+        var (reached, uncounted, lag) = (TimeFor(age) - _elapsed, age - _elapsed, 0L);
+        for (var i = gaps.Count - 1; i >= 0; i--)
+        {
+            if (gaps[i].From >= reached) continue; // It has seen this one itself.
+            var end = Math.Min(gaps[i].To, reached);
+            uncounted -= reached - end;
+            if (uncounted <= 0) break;
+            lag += end - gaps[i].From;
+            reached = gaps[i].From;
+        }
+
+        return lag;
+    }
+
     /// <summary>Returns whether a timestamp or enough running time supports <see cref="TimeFor"/>, not just the wall clock.</summary>
     public bool IsSupportedFor(long age) => _newestStamp != Unknown || _elapsed >= age;
 

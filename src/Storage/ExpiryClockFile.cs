@@ -16,6 +16,9 @@ public sealed class ExpiryClockFile(string path, TimeProvider time)
     private readonly Lock _gate = new();
     private long? _failed;
 
+    /// <summary>Gets or sets the function that returns the gaps for <see cref="ExpiryClock.InheritedLag"/>.</summary>
+    public Func<IReadOnlyList<(long From, long To)>> ReadGaps { get; set; } = static () => [];
+
     private long Monotonic => time.GetElapsedTime(_opened).Ticks * TimeSpan.NanosecondsPerTick;
 
     /// <inheritdoc cref="ExpiryClock.Note"/>
@@ -34,7 +37,8 @@ public sealed class ExpiryClockFile(string path, TimeProvider time)
         using var scope = _gate.EnterScope();
         _clock.Advance(NanosecondsOf(now), Monotonic);
         SaveIfDue();
-        var nanoseconds = _clock.TimeFor(age.Ticks * TimeSpan.NanosecondsPerTick);
+        var kept = age.Ticks * TimeSpan.NanosecondsPerTick;
+        var nanoseconds = _clock.TimeFor(kept) - _clock.InheritedLag(kept, ReadGaps());
         return DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick) - age;
     }
 

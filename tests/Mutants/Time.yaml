@@ -104,3 +104,38 @@
       find: 'reset.Clamp(running.Since)'
       replace: 'running.Since'
   test: TimeResetTests.A_context_from_a_wrong_time_keeps_its_command_and_ends_on_time
+
+- name: A step of agreed time is not recorded (T22)
+  patches:
+    - file: src/Replicated/Time/TimeGaps.cs
+      find: 'time - _lastCut >= MinLength'
+      replace: 'time - _lastCut < 0'
+  test: TimeGapsTests.An_idle_domain_has_no_gaps_and_a_step_is_one
+
+- name: Silence counts as a gap in time (T22)
+  patches:
+    - file: src/Replicated/Time/TimeGaps.cs
+      find: '(MinLength / 2)'
+      replace: 'MinLength'
+  test: TimeGapsTests.An_idle_domain_has_no_gaps_and_a_step_is_one
+
+- name: A gap outlasts a reset (T22)
+  patches:
+    - file: src/Replicated/Time/TimeGaps.cs
+      find: 'Math.Min(gap.To, reset.To)'
+      replace: 'gap.To'
+  test: TimeGapsTests.A_reset_ends_the_gaps_at_its_time
+
+- name: Merged gaps lose time (T22)
+  patches:
+    - file: src/Replicated/Time/TimeGaps.cs
+      find: 'From - length,'
+      replace: 'From,'
+  test: TimeGapsTests.Old_gaps_are_merged_and_keep_their_total_length
+
+- name: A new core counts the gaps before its start toward an age
+  patches:
+    - file: src/Storage/ExpiryClockFile.cs
+      find: ' - _clock.InheritedLag(kept, ReadGaps())'
+      replace: ''
+  test: ExpiryClockTests.A_new_clock_lags_by_an_earlier_step_until_the_age_has_passed_since_that_step

@@ -68,6 +68,40 @@ public sealed class ExpiryClockTests : IDisposable
     }
 
     [Fact]
+    public void A_new_clock_lags_by_an_earlier_step_until_the_age_has_passed_since_that_step()
+    {
+        var step = _time.Wall;
+        _clock.ReadGaps = () => [Gap(step - (40 * Day), 5 * Day), Gap(step, 365 * Day)];
+        _time.Wall += (365 + 10) * Day;
+        Assert.Equal(step - (20 * Day), Cutoff);
+
+        _time.Pass(19 * Day);
+        Assert.Equal(step - Day, Cutoff);
+
+        _time.Pass(2 * Day);
+        Assert.Equal(_time.Wall - Age, Cutoff);
+    }
+
+    [Fact]
+    public void Earlier_gaps_add_up_and_one_that_has_not_ended_by_its_clock_counts_in_part()
+    {
+        var now = _time.Wall;
+        _clock.ReadGaps = () => [Gap(now - (20 * Day), 3 * Day), Gap(now - (2 * Day), 365 * Day)];
+        Assert.Equal(now - Age - (5 * Day), Cutoff);
+    }
+
+    [Fact]
+    public void A_step_that_it_has_seen_itself_counts_once()
+    {
+        _ = Cutoff;
+        _time.Pass(Day);
+        var step = _time.Wall;
+        _time.Wall += 365 * Day;
+        _clock.ReadGaps = () => [Gap(step, 365 * Day)];
+        Assert.Equal(step - Age, Cutoff);
+    }
+
+    [Fact]
     public void A_file_that_cannot_be_written_is_written_later()
     {
         var stamp = _time.Wall;
@@ -90,6 +124,9 @@ public sealed class ExpiryClockTests : IDisposable
         _time.Wall += Day;
         Assert.Equal(_time.Wall - Age, Cutoff);
     }
+
+    private static (long From, long To) Gap(DateTimeOffset from, TimeSpan length) =>
+        ((from - DateTimeOffset.UnixEpoch).Ticks * 100, (from + length - DateTimeOffset.UnixEpoch).Ticks * 100);
 
     private ExpiryClockFile Open() => new(FileName, _time);
 }

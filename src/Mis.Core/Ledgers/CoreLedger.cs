@@ -150,6 +150,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the core's archives, which have the events under older seals; null if it keeps none.</summary>
     internal TenantArchives? Archives { get; set; }
 
+    /// <summary>Sets the function that returns the gaps in agreed time, which do not count toward the age of copied seals.</summary>
+    internal void SkipTimeGaps(Func<IReadOnlyList<(long From, long To)>> read) => _expiry.ReadGaps = read;
+
     /// <summary>Returns the archive of the default tenant; null while it is not open.</summary>
     internal EventArchive? Archive() => ArchiveOf(DomainTenant.DefaultName);
 

@@ -99,6 +99,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the function that returns whether a legal hold keeps the events of a removed tenant.</summary>
     internal Func<DomainTenant, CancellationToken, Task<bool>> IsHeld { get; init; } = static (_, _) => Task.FromResult(false);
 
+    /// <summary>Gets the function that returns the gaps in agreed time, on any thread.</summary>
+    internal Func<IReadOnlyList<(long From, long To)>> ReadTimeGaps { get; init; } = static () => [];
+
     /// <summary>Gets what knows the write-offs; null for none.</summary>
     internal LossReporter? Losses { get; init; }
 
@@ -255,6 +258,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private TenantArchive Connect(DomainTenant tenant, EventArchive archive)
     {
         archive.Held.Source = HoldsOf(tenant);
+        archive.SkipTimeGaps(ReadTimeGaps);
         var own = new TenantArchive(tenant, settings.For(tenant), archive)
         {
             Healing = tenant.IsDefault ? Healing : CreateHealing(tenant),

@@ -10,6 +10,7 @@ using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Massif.Replicated.Holds;
 using Massif.Replicated.Losses;
+using Massif.Replicated.Time;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -65,6 +66,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             AllowsColdTier = core.Domain.Has(Feature.ColdTier),
         };
         ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
+        ledger.Ledger?.SkipTimeGaps(ReadTimeGaps);
         model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());
         model.RetentionOf = tenant => retention.Report(Archives?.Find(tenant.Number), TimeProvider.System.GetUtcNow());
         core.Metrics.Add(() => retention.Metrics(TimeProvider.System.GetUtcNow()));
@@ -109,6 +111,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             Losses = losses,
             HoldsOf = tenant => holds?.For(() => host.State.Of(tenant.Number)!.Get<AgreedHolds>()),
             IsHeld = (tenant, cancel) => model.QueryAsync(state => state.Get<AgreedHolds>().Protects(tenant.Name), cancel),
+            ReadTimeGaps = ReadTimeGaps,
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
@@ -142,6 +145,8 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         }
 
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
+
+        IReadOnlyList<(long From, long To)> ReadTimeGaps() => host.State.Get<TimeGaps>().Current;
     }
 
     public override void Map(ApiRouter api)

@@ -103,7 +103,8 @@ internal sealed class PolicyRig
     public void Wait(long seconds)
     {
         var (end, cuts) = (_time + (seconds * Second), 0);
-        while (State.Applications.Min(application => application.Deadline) is { } due && due <= end)
+        var waiting = State.Applications.Where(application => application is not Replicated.Time.TimeGaps); // It always asks again.
+        while (waiting.Min(application => application.Deadline) is { } due && due <= end)
         {
             Assert.True(++cuts < 200, "An application keeps asking for cuts.");
             _time = Math.Max(_time, due);

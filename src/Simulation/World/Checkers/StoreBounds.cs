@@ -77,6 +77,7 @@ internal sealed class StoreBounds(DomainWorld world, int steps)
         "ledger" => 48 * KiB,
         "correlation" or "feed" or "incidents" => 16 * KiB,
         "receipts" or "attestations" or "renewals" or "posts" or "ledger-quotas" or "outages" or "edge-troubles" or "time" => 2 * KiB,
+        "time-gaps" => 2 * KiB,
         // Time alone adds nothing to these.
         "casework" or "holds" or "unlisted-events" or "rule-parts" or "rule-switches" => 0,
         "alarm-cases" or "assets" or "audit" or "custody" or "divergence" or "diversity" or "earlier-rules" or "evidence" or "intel"
