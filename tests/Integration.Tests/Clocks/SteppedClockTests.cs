@@ -1,6 +1,6 @@
 using Massif.Cli;
 
-namespace Massif.Integration.Tests.BadDays;
+namespace Massif.Integration.Tests.Clocks;
 
 /// <summary>The clocks of all cores step forward by more than the retention. libfaketime sets them.</summary>
 [Trait(Tier.Name, Tier.System)]
