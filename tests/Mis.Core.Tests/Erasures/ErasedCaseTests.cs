@@ -1,0 +1,29 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Casework;
+
+namespace Massif.Mis.Core.Tests.Erasures;
+
+/// <summary>An erasure reaches the copies of alarms that the cases of incidents keep.</summary>
+public sealed class ErasedCaseTests
+{
+    private readonly ErasureRig _rig = new();
+
+    private IEnumerable<CaseAlarm> Copies => _rig.Test.State.Get<CaseFiles>().Parts.SelectMany(part => part.File.Alarms);
+
+    private IEnumerable<string> Keys => Copies.SelectMany(copy => copy.Key.Values).Order(StringComparer.Ordinal);
+
+    [Fact]
+    public void A_case_loses_the_key_of_an_alarm_whose_events_are_erased_and_keeps_the_others()
+    {
+        var erased = _rig.Logins(2, "192.0.2.1");
+        _rig.Logins(2, "192.0.2.2");
+        var comment = new AlarmAction(AlarmVerb.Comment) { Alarms = [.. _rig.Alarms.Select(alarm => $"{alarm.Id}")], Text = "seen" };
+        Assert.Null(_rig.Order(DecisionKind.Alarms, comment.ToString()));
+        Assert.Equal(["192.0.2.1", "192.0.2.2"], Keys);
+
+        _rig.Erase(erased);
+        Assert.Equal(["192.0.2.2"], Keys);
+        Assert.Equal(2, Copies.Count());
+    }
+}
