@@ -121,6 +121,9 @@ internal sealed class CommandHost : ICommandEffects
         return [.. _surroundings.Own.Take(_parts.AddressesMax)];
     }
 
+    /// <summary>Makes <see cref="TakeAddresses"/> return them again.</summary>
+    public void RepeatAddresses() => _mustName = true;
+
     /// <summary>Returns what is blocked, as the answer to a question.</summary>
     public string DescribeBlocks()
     {

@@ -28,6 +28,13 @@
       replace: 'if (range.Prefix == 0)'
   test: CommandHostTests.A_network_that_is_larger_than_the_edge_allows_is_not_blocked
 
+- name: An edge does not repeat its addresses (K9)
+  patches:
+    - file: src/Mis.Edge/Modules/CommandModule.cs
+      find: 'RepeatAddressesIfDue(now.Now);'
+      replace: ''
+  test: OwnAddressTests.The_cores_are_told_three_more_times_after_their_first_response
+
 - name: The cores order blocks of addresses that edges have named (K9)
   patches:
     - file: src/Replicated/Commands/CommandChecks.cs

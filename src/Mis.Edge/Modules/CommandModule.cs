@@ -16,8 +16,12 @@ namespace Massif.Mis.Edge.Modules;
 /// <summary>Receives the commands of the cores, and reports what became of them (docs/internals/protocols/commands.md).</summary>
 public sealed class CommandModule : EdgeModule
 {
+    // A report from a lost spool can be ordered after this run's, and would replace it. Each repeat is an event, so there are few.
+    private static readonly int[] RepeatAfterMilliseconds = [30_000, 60_000, 120_000];
+
     private readonly SourceWatch _sources;
     private readonly int _machine;
+    private Queue<Instant>? _repeats; // When the addresses are reported again; null until the cores have responded.
 
     /// <exception cref="Storage.StorageFormatException">The stored commands have another format version.</exception>
     internal CommandModule(
@@ -53,7 +57,9 @@ public sealed class CommandModule : EdgeModule
     /// <summary>Gets the host that carries out the commands. Other threads may use its link to the inputs and its relay.</summary>
     internal CommandHost Host { get; }
 
-    internal override Instant? NextDeadline => Host.NextDeadline;
+    internal override Instant? NextDeadline => Instant.Earlier(Host.NextDeadline, NextRepeat);
+
+    private Instant? NextRepeat => _repeats is { Count: > 0 } ? _repeats.Peek() : null;
 
     /// <summary>Takes the result of an enforcement or new surroundings, which the turn processes at its end.</summary>
     public void Post(object message) => Host.Post(message);
@@ -70,11 +76,23 @@ public sealed class CommandModule : EdgeModule
     internal override void EndTurn(EdgeReports reports, in ClockReading now)
     {
         Host.EndTurn(now);
+        RepeatAddressesIfDue(now.Now);
         ReportAddresses(reports, now);
         while (Host.Settings.TakeNews() is { } change) reports.Report(EventActions.ConfigurationChanged, change, now);
         while (Host.TakeNews() is { } news) ReportOutcome(reports, news, now);
         ReportError(reports, now);
         ReportClock(reports, now);
+    }
+
+    private void RepeatAddressesIfDue(Instant now)
+    {
+        if (!Host.HasAgreedTime) return;
+        _repeats ??= new(RepeatAfterMilliseconds.Select(pause => now.PlusMilliseconds(pause)));
+        while (NextRepeat <= now)
+        {
+            _repeats.Dequeue();
+            Host.RepeatAddresses();
+        }
     }
 
     /// <summary>Tells the cores what no edge may block.</summary>

@@ -27,6 +27,24 @@ public sealed class OwnAddressTests
     }
 
     [Fact]
+    public void The_cores_are_told_three_more_times_after_their_first_response()
+    {
+        using var edge = new OrderedEdge();
+        edge.Move("10.14.0.2");
+        Assert.Equal("10.14.0.2", Told(edge));
+        edge.AnswerWithTime(0, 0, 0);
+
+        foreach (var seconds in (int[])[31, 30, 60])
+        {
+            edge.Pass(seconds * 1000);
+            Assert.Equal("10.14.0.2", Told(edge));
+        }
+
+        edge.Pass(600_000);
+        Assert.Equal("", Told(edge));
+    }
+
+    [Fact]
     public void Only_addresses_that_others_can_know_are_named()
     {
         var own = new SurroundingsReader().Read(new TestDomain().Describe(), isStopped: true);
