@@ -32,7 +32,10 @@ public sealed class OwnAddressTests
         using var edge = new OrderedEdge();
         edge.Move("10.14.0.2");
         Assert.Equal("10.14.0.2", Told(edge));
+        edge.ConnectRelays();
+        edge.Pass(CommandFollower.AskMs);
         edge.AnswerWithTime(0, 0, 0);
+        edge.Pass(0);
 
         foreach (var seconds in (int[])[31, 30, 60])
         {
