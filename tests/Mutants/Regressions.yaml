@@ -18,10 +18,14 @@
     - file: src/Archive/ArchiveView.cs
       find: ' && !IsSharedWithout(block, span.Channels));'
       replace: ');'
+  test: SeparateChannelTests.The_channel_is_copied_without_the_lost_object
+
+- name: A hole in the shared files hides a channel with its own
+  patches:
     - file: src/Archive/ArchiveView.cs
       find: 'shared = Range.Channels.ContainsKey(only) ? 0 : Math.Min(shared, Math.Max(Range.First, apart));'
       replace: 'shared = Range.Channels.ContainsKey(only) ? 0 : shared;'
-  test: RegressionTests.A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own
+  test: SeparateChannelTests.A_core_with_a_hole_in_place_of_the_object_passes_the_channel_on
 
 - name: A core deletes the cut that ended its epoch, and cannot start again
   patches:

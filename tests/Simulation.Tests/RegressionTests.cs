@@ -46,7 +46,7 @@ public sealed class RegressionTests
     public void A_start_cuts_the_torn_ends_of_all_logs_before_it_writes_the_index_of_a_past_journal() =>
         AssertReaches(TornLogsWithoutIndex.Mark, EpochsWith(world => new TornLogsWithoutIndex(world)), replicas: 4, seed: 0);
 
-    /// <summary>The run that found it, whose streams were forked in order. It must kill a mutant that restores the defect.</summary>
+    /// <summary>The run that found it, whose streams were forked in order. <c>SeparateChannelTests</c> kills its mutants.</summary>
     [Fact]
     public void A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own()
     {
