@@ -24,7 +24,7 @@ internal static class AgentJoinCommand
         {
             new Argument<string>("TOKEN") { Description = "The token, or - to read it from standard input." },
             new Option<bool>("--install") { Description = "Enable and start the systemd unit." },
-            new Option<bool>("--if-absent") { Description = "Do nothing if this machine has joined with any token." },
+            new Option<bool>("--if-absent") { Description = "Do not join again if this machine has joined with any token." },
             new Option<bool>("--watch-files")
             {
                 Description = "Report changes of accounts, SSH keys, cron jobs and units. With --install, the unit may read every file.",
