@@ -84,7 +84,7 @@
   scenario: Fleet
   replicas: 4
   violates: [AgentsCanVerify]
-  seed: 4
+  seed: 7
 
 - name: An edge takes an older manifest (A2)
   patches:

@@ -190,7 +190,7 @@
   scenario: Holds
   replicas: 4
   violates: [Restored, Searchable, Recovered, ObjectKept, CopyKept]
-  seed: 10001
+  seed: 10003
 
 - name: 'E12: unlisted events are not reported'
   patches:
