@@ -31,6 +31,7 @@ public sealed class SeparateChannelTests : IDisposable
     [Fact]
     public void The_channel_is_copied_without_the_lost_object()
     {
+        Assert.Null(Record.Exception(() => _core.Open.View.Copy(Payments)));
         Assert.Single(_core.Open.View.Copy(Payments)!.Batches);
         Assert.Throws<IOException>(() => _core.Open.View.Copy(Payments with { Channels = ChannelSelection.All }));
     }
