@@ -81,12 +81,12 @@
 - name: After a restart of all cores, an edge never gets the texts of the manifest that it has
   patches:
     - file: src/Mis.Core/Fleet/FleetProtocol.cs
-      find: '.Prepend(newest).SelectMany('
-      replace: '.SelectMany('
+      find: 'var newest = OfferOf(edge, current);'
+      replace: 'if (_offers.GetValueOrDefault(edge.Tenant) is not [.., var newest]) return null;'
   scenario: Fleet
   replicas: 4
   violates: [Progress]
-  seed: 72686272
+  seed: 72686464
 
 - name: A lost beginning of the history counts as expired in the last tenth of the retention
   patches:
