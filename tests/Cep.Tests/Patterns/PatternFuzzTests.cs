@@ -13,6 +13,9 @@ public sealed class PatternFuzzTests
     /// <summary>Few enough for one seed to take a fraction of the budget.</summary>
     private const int RoundsPerSeed = 200;
 
+    /// <summary>A search takes microseconds, unless it never ends. Then it fills the memory.</summary>
+    private static readonly TimeSpan InterpreterLimit = TimeSpan.FromMilliseconds(200);
+
     [Fact]
     public void Random_expressions_match_and_capture_as_in_dotnet()
     {
@@ -43,7 +46,7 @@ public sealed class PatternFuzzTests
             var pattern = Pattern.Compile(expression, out var error);
             Assert.True(pattern is not null, $"{expression}: {error}");
             var oracle = new Regex(expression, Released);
-            var groupOracle = random.RepeatsEmpty ? null : new Regex(expression, RegexOptions.CultureInvariant);
+            var groupOracle = random.RepeatsEmpty ? null : new Regex(expression, RegexOptions.CultureInvariant, InterpreterLimit);
             Assert.Equal(oracle.GetGroupNames(), pattern.GroupNames);
             for (var texts = 0; texts < 12; texts++)
             {
@@ -119,7 +122,20 @@ public sealed class PatternFuzzTests
         return expected == actual ? null : Show($"/{pattern}/ on '{text}': {actual} instead of {expected}");
     }
 
-    private static string MatchesOf(Regex oracle, string text) => string.Concat(
+    /// <summary>.NET's interpreter never ends on some expressions, such as <c>(?: +|)||a</c>. The compiled form does.</summary>
+    private static string MatchesOf(Regex oracle, string text)
+    {
+        try
+        {
+            return DescribeMatches(oracle, text);
+        }
+        catch (RegexMatchTimeoutException)
+        {
+            return DescribeMatches(new(oracle.ToString(), oracle.Options | RegexOptions.Compiled), text);
+        }
+    }
+
+    private static string DescribeMatches(Regex oracle, string text) => string.Concat(
         from match in oracle.Matches(text)
         let groups = oracle.GetGroupNames().Select(name => match.Groups[name])
         select Describe(match.Index, groups.Select(one => one.Success ? one.Value : null)));
