@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 namespace Massif.Cep.Tests;
 
 /// <summary>Compares patterns with .NET's engine without backtracking, which releases up to 0.3.0 used.</summary>
-/// <remarks>That engine can skip the first match of <c>a?K</c>, and loses some groups. For those, the other one decides.</remarks>
+/// <remarks>
+/// That engine can skip the first match of <c>a?K</c>, loses some groups, and misses <c>(?:|a+?){2}?b</c> in "b". For those, the
+/// backtracking engine decides. Its optimizer misses matches of <c>\W{1,3}?\B</c>, so it gets a form that it cannot optimize.
+/// </remarks>
 [Trait(Tier.Name, Tier.FastAndDeep)]
 public sealed class PatternFuzzTests
 {
@@ -13,8 +16,8 @@ public sealed class PatternFuzzTests
     /// <summary>Few enough for one seed to take a fraction of the budget.</summary>
     private const int RoundsPerSeed = 200;
 
-    /// <summary>A search takes microseconds, unless it never ends. Then it fills the memory.</summary>
-    private static readonly TimeSpan InterpreterLimit = TimeSpan.FromMilliseconds(200);
+    /// <summary>Backtracking takes microseconds, or hours if repetitions are nested.</summary>
+    private static readonly TimeSpan BacktrackingLimit = TimeSpan.FromMilliseconds(200);
 
     [Fact]
     public void Random_expressions_match_and_capture_as_in_dotnet()
@@ -46,13 +49,16 @@ public sealed class PatternFuzzTests
             var pattern = Pattern.Compile(expression, out var error);
             Assert.True(pattern is not null, $"{expression}: {error}");
             var oracle = new Regex(expression, Released);
-            var groupOracle = random.RepeatsEmpty ? null : new Regex(expression, RegexOptions.CultureInvariant, InterpreterLimit);
+            var backtracking = new Regex(random.Unoptimized, RegexOptions.CultureInvariant, BacktrackingLimit);
             Assert.Equal(oracle.GetGroupNames(), pattern.GroupNames);
             for (var texts = 0; texts < 12; texts++)
             {
                 var text = random.Text();
-                matches += oracle.IsMatch(text) ? 1 : 0;
-                if (Difference(pattern, oracle, text, groupOracle) is { } difference) differences.Add(difference);
+                var isMatch = oracle.IsMatch(text);
+                if (isMatch != pattern.IsMatch(text)) isMatch = backtracking.IsMatch(text);
+                matches += isMatch ? 1 : 0;
+                var groups = random.RepeatsEmpty ? null : MatchesWithinLimit(backtracking, text);
+                if (Difference(pattern, text, isMatch, groups) is { } difference) differences.Add(difference);
             }
         }
 
@@ -75,7 +81,7 @@ public sealed class PatternFuzzTests
             for (var texts = 0; texts < 12; texts++)
             {
                 var text = texts == 0 ? expression : random.Text(from: expression + "aAbk\u0001\n");
-                if (Difference(pattern, oracle, text, groupOracle: null) is { } difference) differences.Add(difference);
+                if (Difference(pattern, text, oracle.IsMatch(text), groups: null) is { } difference) differences.Add(difference);
             }
         }
 
@@ -107,14 +113,13 @@ public sealed class PatternFuzzTests
         return null;
     }
 
-    private static string? Difference(Pattern pattern, Regex oracle, string text, Regex? groupOracle)
+    private static string? Difference(Pattern pattern, string text, bool isMatch, string? groups)
     {
-        var isMatch = oracle.IsMatch(text);
         var expected = $"{isMatch} {isMatch} {isMatch}";
         var actual = $"{pattern.IsMatch(text)} {pattern.IsMatch(Encoding.UTF8.GetBytes(text))} {pattern.Match(text) is not null}";
-        if (groupOracle is not null)
+        if (groups is not null)
         {
-            expected += MatchesOf(groupOracle, text);
+            expected += groups;
             for (var match = pattern.Match(text); match is not null; match = match.Next())
                 actual += Describe(match.Index, pattern.GroupNames.Select(match.Group));
         }
@@ -122,20 +127,19 @@ public sealed class PatternFuzzTests
         return expected == actual ? null : Show($"/{pattern}/ on '{text}': {actual} instead of {expected}");
     }
 
-    /// <summary>.NET's interpreter never ends on some expressions, such as <c>(?: +|)||a</c>. The compiled form does.</summary>
-    private static string MatchesOf(Regex oracle, string text)
+    private static string? MatchesWithinLimit(Regex oracle, string text)
     {
         try
         {
-            return DescribeMatches(oracle, text);
+            return MatchesOf(oracle, text);
         }
         catch (RegexMatchTimeoutException)
         {
-            return DescribeMatches(new(oracle.ToString(), oracle.Options | RegexOptions.Compiled), text);
+            return null;
         }
     }
 
-    private static string DescribeMatches(Regex oracle, string text) => string.Concat(
+    private static string MatchesOf(Regex oracle, string text) => string.Concat(
         from match in oracle.Matches(text)
         let groups = oracle.GetGroupNames().Select(name => match.Groups[name])
         select Describe(match.Index, groups.Select(one => one.Success ? one.Value : null)));

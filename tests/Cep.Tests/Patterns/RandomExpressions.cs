@@ -5,6 +5,9 @@ namespace Massif.Cep.Tests;
 /// <summary>Makes expressions and texts from few characters, so that they often match.</summary>
 internal sealed class RandomExpressions(int seed)
 {
+    /// <summary>Matches the empty text everywhere. .NET cannot see that, so it does not optimize across it.</summary>
+    private const string Barrier = @"(?!\b\B)";
+
     private static readonly string[] Atoms =
     [
         "a", "a", "b", "b", "ab", "k", "K", "A", "1", " ", "-", "é", "É", "\u212a", ".", @"\.", @"\n", @"\w", @"\W", @"\d", @"\s", @"\S",
@@ -27,10 +30,14 @@ internal sealed class RandomExpressions(int seed)
     /// <summary>Gets whether the last expression repeats a part that can be empty. Engines differ in what such a round captures.</summary>
     public bool RepeatsEmpty { get; private set; }
 
+    /// <summary>Gets an equivalent of the last expression that .NET cannot optimize.</summary>
+    public string Unoptimized { get; private set; } = "";
+
     public string Valid()
     {
         RepeatsEmpty = false;
-        return Pick("", "", "", "(?i)", "(?m)", "(?s)") + Choice(depth: 0).Text;
+        Unoptimized = Pick("", "", "", "(?i)", "(?m)", "(?s)") + Choice(depth: 0).Text;
+        return Unoptimized.Replace(Barrier, "", StringComparison.Ordinal);
     }
 
     /// <summary>Returns pieces of syntax in any order.</summary>
@@ -48,12 +55,12 @@ internal sealed class RandomExpressions(int seed)
 
     private (string Text, bool CanBeEmpty) Sequence(int depth)
     {
-        var text = new StringBuilder();
+        var text = new StringBuilder(Barrier);
         var canBeEmpty = true;
         for (var parts = Pick(0, 1, 1, 2, 2, 2, 3, 3, 4); parts > 0; parts--)
         {
             var part = Quantified(Atom(depth));
-            text.Append(part.Text);
+            text.Append(part.Text).Append(Barrier);
             canBeEmpty &= part.CanBeEmpty;
         }
 
