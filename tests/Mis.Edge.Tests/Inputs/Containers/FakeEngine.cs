@@ -128,8 +128,8 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
         }
     }
 
-    /// <summary>Returns a time that no other event or line has.</summary>
-    private long Next() => _time = Math.Max(_time + 10_000_000, (DateTime.UtcNow - DateTime.UnixEpoch).Ticks * 100);
+    /// <summary>Returns a time that no other event or line has. A larger step would date them in the future.</summary>
+    private long Next() => _time = Math.Max(_time + 100, (DateTime.UtcNow - DateTime.UnixEpoch).Ticks * 100);
 
     private void Tell(FakeContainer container, string action)
     {
