@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Archive.Blocks;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -20,6 +21,9 @@ internal sealed partial class Scenario
 
     public string LastAlarm => Host.Correlation.Store.After(Host.Correlation.Store.Last - 1, 1).Alarms[^1].Id.ToString();
 
+    /// <summary>Gets the last batch, as an archive would store it.</summary>
+    public PlacedBatch LastBatch { get; private set; }
+
     /// <summary>Adds a batch to the current cut. The edge sent it <paramref name="age"/> seconds before the cut's time.</summary>
     public void Batch(IEnumerable<EventDraft> events, string edge = "edge1", StreamClass streamClass = StreamClass.Bulk, long age = 0)
     {
@@ -38,6 +42,7 @@ internal sealed partial class Scenario
         var sent = (Second - age) * 1_000_000_000;
         new BatchHeader(instance, channel, payload.Length, unpackedLength, Digest.Of(payload), sent, 0, Guid.Empty).Write(bytes);
         Execute(new("batch") { Data = [.. bytes, .. payload] });
+        LastBatch = new(State.Feed.Head, Time, edge, instance.Incarnation.Number, instance.Seq, new(payload, unpackedLength));
     }
 
     public IEnumerable<EventDraft> FailedLogins(IEnumerable<string> addresses, int each = 3, bool replayed = false)

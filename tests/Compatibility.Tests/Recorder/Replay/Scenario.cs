@@ -116,10 +116,11 @@ internal sealed partial class Scenario : IDisposable
             Cut(note, 1, () =>
             {
                 inputs?.Invoke();
-                var (before, rejections) = (Host.History.Decisions.LastOrDefault()?.Number, RejectedClaims);
-                Execute(new("decide") { Time = Time, Text = decision });
                 var isClaim = SignedText.TryParse(decision, out var text) && Claim.Is(text, Domain);
-                var isRejected = isClaim ? RejectedClaims > rejections : Host.History.Decisions.LastOrDefault()?.Number == before;
+                var history = State.Of(text!).History;
+                var (before, rejections) = (history.Decisions.LastOrDefault()?.Number, RejectedClaims);
+                Execute(new("decide") { Time = Time, Text = decision });
+                var isRejected = isClaim ? RejectedClaims > rejections : history.Decisions.LastOrDefault()?.Number == before;
                 outcome = isRejected ? Outcome.Rejected : Outcome.Applied;
             });
         }
@@ -154,7 +155,7 @@ internal sealed partial class Scenario : IDisposable
     public void Dispose() => _core.Dispose();
 
     private string? Reason(string decision) =>
-        SignedText.TryParse(decision, out var text) ? State.Decisions.Admit(text, Time)?.Message : null;
+        SignedText.TryParse(decision, out var text) ? State.Of(text).Decisions.Admit(text, Time)?.Message : null;
 
     private void Execute(ReplayStep step) => _steps.Add(step with { Expected = _core.Execute(step) });
 }

@@ -63,7 +63,7 @@ internal static class CommandScenario
             Deny("203.0.112.0/23"), Deny("\"2001:db8::/47\""), Deny("127.0.0.1"), Deny("0.0.0.1"), Deny("169.254.0.1"), Deny("224.0.0.1"),
             Deny("\"::1\""), Deny("\"fe80::1\""), Deny("\"ff02::1\""), Deny("198.51.100.1"), Deny("203.0.113.9, 198.51.100.0/24"),
             Deny("\"64:ff9b::7f00:1\""), On("undo", "xyz"), On("undo", ""), On("approve", "abcdef0123456789"), Set("verbosity", "loud"),
-            Set("rate", "0"), Set("rate", "1000001"), Set("rate", "5", "seconds: 86401"), Set("filter", "no.such == 1"),
+            Set("rate", "0"), Set("rate", "1000001"), Set("rate", "5", "seconds: 86401"), Set("filter", "user.name =="),
             Set("colour", "red"),
             "do: set\nsetting: rate", "do: query\nsetting: weather", Policy("everybody"), Policy(never: "nonsense"),
         ];

@@ -56,7 +56,7 @@ internal static class OutputScenario
         [
             "{[", "outputs: 5", Listing(Output("a"), Output("a")), Listing(Output("Upper")), Listing(Output("a", ", colour: red")),
             Listing(Output("a", ", send: everything")), Listing(Output("a", ", from: yesterday")), Listing(Output("a", ", wait_max: 5s")),
-            Listing(Output("a", ", where: no.such == 1")), Listing(Output("a", ", send: alarms, where: no.such == 1")),
+            Listing(Output("a", ", where: user.name ==")), Listing(Output("a", ", send: alarms, where: no.such == 1")),
             Listing(Output("a", ", send: changes, where: event.action == users-changed")),
             Listing(Output("a", ", send: evidence, where: massif.fault.kind == unknown")), Listing("  - {name: a, gateway: gateway1}"),
             Listing(Enumerable.Range(1, 65).Select(i => Output($"o{i}"))), "replaces: \"0000000000000000\"\noutputs: []",

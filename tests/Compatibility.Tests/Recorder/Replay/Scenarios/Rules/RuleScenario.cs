@@ -62,7 +62,7 @@ internal static class RuleScenario
         [
             "{[", "", "rules: []", "packed: !!", "packed: AAAA", Rules(Rule(), Rule()), Rules(Rule("Upper Case")),
             Rules(Rule(more: ", colour: red")), Rules(Rule(more: ", severity: extreme")), Rules(Rule(more: ", window_seconds: 0")),
-            Rules(Rule(more: ", sum: source.port, distinct: user.name")), Rules(Rule().Replace("event.outcome", "no.such")),
+            Rules(Rule(more: ", sum: source.port, distinct: user.name")), Rules(Rule().Replace("==", "=!")),
             Rules(Rule().Replace("failure", "failed")), Rules(Rule().Replace("source.ip", "no.such")), Rules(Rule()) + "replaces: abc\n",
             Reacting("mode: maybe"), Reacting("mode: on", "5s"), Reacting("mode: on", "31d"), Reacting("edges: some"),
             Reacting("mode: on, edges: [edge9]"),
