@@ -20,8 +20,11 @@ public static class FeatureLevels
     /// <summary>A budget for patterns, and retention, the cold store and losses as matters of the whole domain.</summary>
     public const int Level4 = 4;
 
+    /// <summary>Erasures and holds that reach every copy, and access that belongs to one account.</summary>
+    public const int Level5 = 5;
+
     /// <summary>The highest level that this program supports, and the level of new domains.</summary>
-    public const int Newest = Level4;
+    public const int Newest = Level5;
 
     /// <summary>The key in <c>domain.yaml</c>.</summary>
     public const string Key = "feature_level";

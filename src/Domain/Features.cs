@@ -296,6 +296,27 @@ public enum Feature
 
     /// <summary>The cores keep the periods that agreed time has skipped, so that a new core expires nothing early.</summary>
     TimeGaps,
+
+    /// <summary>An erasure also takes the erased names out of alarms and audit records, which belong to the tenant that they concern.</summary>
+    ErasedNames,
+
+    /// <summary>An erasure is done only when the edges, agents and gateways have deleted their copies too.</summary>
+    ErasedCopies,
+
+    /// <summary>A hold covers events by their own time too, and the provider bounds the holds of tenants.</summary>
+    WholeHolds,
+
+    /// <summary>A restore repeats the later decisions of every tenant, or tells the tenant that they are lost.</summary>
+    RestoreNotices,
+
+    /// <summary>Links, passwords and tokens belong to one account and its creator, not to a name.</summary>
+    Accounts,
+
+    /// <summary>The return of a node closes the alarm of its outage.</summary>
+    EndedOutages,
+
+    /// <summary>An alarm is evicted together with its triage state.</summary>
+    LastingTriage,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>
@@ -309,7 +330,8 @@ public static class Features
     {
         < Feature.StoredRecords => FeatureLevels.Level2,
         < Feature.BoundedPatterns => FeatureLevels.Level3,
-        _ => FeatureLevels.Level4,
+        <= Feature.TimeGaps => FeatureLevels.Level4,
+        _ => FeatureLevels.Level5,
     };
 
     /// <summary>Returns the error for a use of the feature below its level. Receipts contain it, so its bytes are fixed.</summary>

@@ -17,6 +17,9 @@ public sealed class RollingUpgradeFrom020Tests(ITestOutputHelper log) : RollingU
 [Collection(Collections.Heavy)]
 public sealed class RollingUpgradeFrom030Tests(ITestOutputHelper log) : RollingUpgradeTests("0.3.0", "0591b407", 3, log);
 
+[Collection(Collections.Heavy)]
+public sealed class RollingUpgradeFrom040Tests(ITestOutputHelper log) : RollingUpgradeTests("0.4.0", "3a85329a", 4, log);
+
 /// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
 [Trait(Tier.Name, Tier.Deep)]
 public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime

@@ -34,6 +34,9 @@ internal static class UpgradeScenario
 
         s.Change(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level4));
         s.Attack("203.0.113.4");
+
+        s.Change(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level5));
+        s.Attack("203.0.113.5");
         s.Cut("the commands expire", 7200);
     }
 }
