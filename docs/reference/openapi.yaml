@@ -6651,16 +6651,25 @@ components:
           description: Everything up to this feed position has been written.
         lag_events:
           type: integer
-          description: Number of events after that position.
+          description: Number of events after that position, plus what is queued at the gateway.
         records:
           type: integer
-          description: Number of records written.
+          description: Number of records, notifications or ticket updates that the destination has accepted.
         refused:
           type: integer
           description: Number of records that the destination rejected permanently.
         trouble:
           type: string
           description: Why nothing is being written. Absent if healthy.
+        queued:
+          type: integer
+          description: How many records, notifications or tickets wait at the gateway. Absent if none do.
+        shortened:
+          type: integer
+          description: How many records were shortened to fit the destination. Absent if none were.
+        gaps:
+          type: integer
+          description: How often entries were deleted or had expired before they were written. Absent if none were.
         waiting_since:
           type: string
           format: date-time

@@ -29,6 +29,8 @@ public sealed class BrokerHost
     private readonly SessionTable _sessions;
     private readonly Retention _retention;
     private readonly ConnectionTable _connections;
+    private QueueErasure? _erasure;
+    private bool _awaitsCores;
     private Instant _tickAt;
     private long _ticks;
     private bool _isDeleting, _isStopped;
@@ -61,8 +63,11 @@ public sealed class BrokerHost
     /// <summary>Gets whether the gateway must sync its disk at the end of this turn.</summary>
     public bool MustSync => _context.MustSync;
 
+    /// <summary>Gets whether <see cref="Erase"/> has yet to finish.</summary>
+    public bool IsErasing => _erasure is not null;
+
     /// <summary>Gets when a turn is due although no input arrives.</summary>
-    public Instant NextDeadline => _connections.HasWork || _isDeleting ? _context.Now : _tickAt;
+    public Instant NextDeadline => _connections.HasWork || _isDeleting || _erasure?.HasWork == true ? _context.Now : _tickAt;
 
     /// <summary>Adds the memory that clients and cores can make a broker use.</summary>
     public static void AddTo(MemoryBound bound, MqttOptions limits)
@@ -113,6 +118,17 @@ public sealed class BrokerHost
         if (_table.OnRecovery()) OnTable();
     }
 
+    /// <summary>Removes erased messages and alarms from the queues, and sends nothing meanwhile.</summary>
+    /// <remarks>The caller first opens <see cref="Feed"/> again, which drops the items that wait and the retained messages.</remarks>
+    public void Erase(ErasedIds erased) => _erasure = new(_context, _store, erased);
+
+    /// <summary>Sets whether the gateway may have missed an erasure. Crash-tolerant messages wait only if the cores can tell.</summary>
+    public void Withhold(bool isUnconfirmed, bool hasQuorum)
+    {
+        _store.HasNews |= _context.WithholdsOrdered && !isUnconfirmed;
+        (_context.WithholdsOrdered, _awaitsCores) = (isUnconfirmed, isUnconfirmed && hasQuorum);
+    }
+
     /// <summary>So many of the bundles that were passed to <see cref="IEdgeLink.Send"/> are durable.</summary>
     public void OnDurable(long bundles)
     {
@@ -125,6 +141,7 @@ public sealed class BrokerHost
     {
         _context.MustSync = false;
         Feed.OnSyncRequested(ticket);
+        _erasure?.OnSyncRequested(ticket);
         foreach (var log in _store.Logs) log.Cache.OnSyncRequested(ticket);
     }
 
@@ -132,6 +149,7 @@ public sealed class BrokerHost
     public void OnSynced(long ticket)
     {
         Feed.OnSynced(ticket);
+        _erasure?.OnSynced(ticket);
         foreach (var log in _store.Logs) log.Cache.OnSynced(ticket);
     }
 
@@ -147,6 +165,7 @@ public sealed class BrokerHost
     public void EndTurn()
     {
         var hasTable = _table.IsKnown && (_table.IsConfirmed || _ticks >= TicksUntilStoredTable);
+        AdvanceErasure();
         _connections.Groups.Refresh();
         _isDeleting = hasTable && _retention.Advance();
         if (hasTable) Feed.Advance();
@@ -163,6 +182,15 @@ public sealed class BrokerHost
         if (_context.Now >= _tickAt) Tick();
         _outbox.Flush();
         _context.SaveClock();
+    }
+
+    private void AdvanceErasure()
+    {
+        _erasure?.Advance();
+        if (_erasure?.IsDone == true) _erasure = null;
+        var withholds = IsErasing || _awaitsCores;
+        _store.HasNews |= _context.WithholdsAll && !withholds;
+        _context.WithholdsAll = withholds;
     }
 
     private void OnTable()

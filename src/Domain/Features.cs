@@ -312,8 +312,11 @@ public enum Feature
     /// <summary>Links, passwords and tokens belong to one account and its creator, not to a name.</summary>
     Accounts,
 
-    /// <summary>The return of a node closes the alarm of its outage.</summary>
+    /// <summary>The return of a node or an agent closes the alarm of its outage.</summary>
     EndedOutages,
+
+    /// <summary>A gateway tells the cores what an output has queued, shortened and missed.</summary>
+    OutputCounts,
 
     /// <summary>An alarm is evicted together with its triage state.</summary>
     LastingTriage,

@@ -37,6 +37,7 @@ internal sealed class CoreEpoch : IDisposable
             Nonces.Next,
             runtime.Counters)
         {
+            BacklogDays = options.HasJournalLimit ? null : options.Archive?.Days ?? 0,
             Descriptions = config.Options.Descriptions,
             IsRestored = RestoreMark.Read(config.Options.File) is not null,
         };

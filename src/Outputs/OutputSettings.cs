@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Outputs.Destinations.Files;
 using Massif.Outputs.Destinations.Http;
 using Massif.Outputs.Destinations.S3;
+using Massif.Outputs.Destinations.Syslog;
 using Massif.Outputs.Destinations.Webhook;
 using Massif.Outputs.Formats.Templates;
 using Massif.Reb.Protocol;
@@ -58,6 +59,7 @@ public static class OutputSettings
         if (format is null) return null;
         if (options is S3DestinationOptions s3) options = s3 with { Format = (formatName, EnvelopeFormat.IsJson(format)) };
         if (options is WebhookDestinationOptions webhook) options = webhook.For(format, output.To);
+        if (options is SyslogDestinationOptions syslog) options = syslog.For(format);
         return (options, options.Wrap(format));
     }
 

@@ -87,7 +87,9 @@ public sealed record DomainMakerOptions
     public ChannelPaths? Paths { get; init; }
 
     /// <summary>Gets the size limit of an edge's spool and of a core's journal, in MiB.</summary>
-    public int DiskLimitMebibytes { get; init; } = 10 * 1024;
+    public int DiskLimitMebibytes { get; init; } = DefaultDiskLimitMebibytes;
+
+    internal const int DefaultDiskLimitMebibytes = 10 * 1024;
 
     /// <summary>Gets the text of the rule file for each core.</summary>
     public required string RulesText { get; init; }

@@ -229,7 +229,9 @@ internal sealed class DomainPlan
         text.Add($"core:");
         text.Add($"  api_listen: \"{new HostPort(ListenHost(node.Host), node.ApiPort)}\"   # HTTPS; open it to operators");
         text.Add($"  rules: rules.yaml");
-        text.Add($"  journal_limit_mib: {_options.DiskLimitMebibytes}   # delivered batches; the oldest are deleted first");
+        if (_options.DiskLimitMebibytes == DomainMakerOptions.DefaultDiskLimitMebibytes)
+            text.Add($"  # journal_limit_mib: 10240  # if set, it also limits the backlog of outputs");
+        else text.Add($"  journal_limit_mib: {_options.DiskLimitMebibytes}   # delivered batches; the oldest are deleted first");
         text.Add($"  stop_at_free_percent: 5     # stop writing when free disk space falls below this");
 
         // As a comment, because scripts add an archive section, and a key must not occur twice.

@@ -94,7 +94,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedRules.Create(this, ReplicatedSchedules.SourcesOf(this).Check));
         Add(ReplicatedRules.CreateTuning(this));
         Add(ReplicatedSchedules.Create(this, feed));
-        Add(ReplicatedOutages.Create(this));
+        Add(ReplicatedOutages.Create(this, feed));
         AddShared(() => ReplicatedTime.Create(this));
         AddShared(ReplicatedTime.CreateGaps);
         AddShared(() => ReplicatedOutages.CreateDivergence(this));

@@ -167,6 +167,33 @@ public sealed class RecordLog
         }
     }
 
+    /// <summary>Replaces the records of a closed and durable file at once. Addresses in that file become invalid.</summary>
+    /// <param name="fileIndex">The file.</param>
+    /// <param name="records">Its new records.</param>
+    /// <param name="paddingKind">The kind of the records of zeros that keep it from shrinking, which would count as damage.</param>
+    /// <exception cref="IOException">It could not be replaced and has its old contents.</exception>
+    public void Rewrite(long fileIndex, IEnumerable<(byte Kind, byte[] Body)> records, byte paddingKind)
+    {
+        var file = Find(fileIndex)!;
+        using var bytes = new MemoryStream();
+        var fileHeader = new byte[LogFileFormat.FileHeaderBytes];
+        LogFileFormat.WriteFileHeader(fileHeader, Name, fileIndex, file.LengthOfFileBefore);
+        bytes.Write(fileHeader);
+        foreach (var (kind, body) in records) Add(kind, body);
+        while (bytes.Length < file.Length) Add(paddingKind, new byte[Math.Min(file.Length - bytes.Length, BodyBytesMax)]);
+        _disk.Replace(file.Name, bytes.ToArray());
+        TotalBytes += bytes.Length - file.Length;
+        (file.Length, file.LastRecord) = ((int)bytes.Length, null);
+
+        void Add(byte kind, byte[] body)
+        {
+            var (header, check) = (new byte[RecordOverheadBytes], Crc32C.Finish(Crc32C.Continue(Crc32C.Start, body)));
+            LogFileFormat.WriteRecordHeader(header, kind, body.Length, check, new(fileIndex, (int)bytes.Length));
+            bytes.Write(header);
+            bytes.Write(body);
+        }
+    }
+
     /// <summary>Returns the number of bytes from an address to the end of the log; all of them if its file is deleted.</summary>
     public long BytesFrom(RecordAddress address) => _files
         .Where(file => file.Index >= address.FileIndex)

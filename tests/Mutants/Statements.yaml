@@ -123,6 +123,20 @@
   violates: [OnlyTrueOutages]
   seed: 0
 
+- name: A return closes an alarm below its feature level
+  patches:
+    - file: src/Replicated/Outages/ReplicatedOutages.cs
+      find: 'Feature.EndedOutages'
+      replace: 'Feature.Incidents'
+  test: OutageAlarmsTests.The_return_of_a_node_closes_its_alarm_and_not_the_next_one
+
+- name: An outage ends twice
+  patches:
+    - file: src/Replicated/Outages/OutageEnds.cs
+      find: 'if (known?.State == AlarmState.Closed || known?.Notes.Any(note => note.Cause?.Code == Cause) == true) return;'
+      replace: '_ = known;'
+  test: OutageAlarmsTests.The_return_of_an_agent_closes_only_its_own_alarm_and_only_once
+
 - name: A repeated statement ends the next phase (T16)
   patches:
     - file: src/Replicated/Outages/OutageAlarms.cs

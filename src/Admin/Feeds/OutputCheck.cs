@@ -27,11 +27,12 @@ internal sealed class OutputCheck : IDomainCheck
                 $"massif output retry {output.Name}");
         }
 
+        var omissions = output.Omissions is null ? "" : $"; {output.Omissions}"; // Nothing could end a warning about them.
         if (output.Paused)
             yield return Finding.Warning($"{output.Name}: paused, {output.LagEvents} events behind", $"massif output resume {output.Name}");
         else if (output.IsStuck || !output.GatewayIsLinked)
             yield return Finding.Problem($"{output.Name}: nothing is written: {output.Trouble ?? "no reason is known"}", output.Help);
         else if (output.Trouble is { } error) yield return Finding.Warning($"{output.Name}: {error}", output.Help);
-        else if (output.Refused == 0) yield return Finding.Ok($"{output.Name}: {output.Records} records written");
+        else if (output.Refused == 0) yield return Finding.Ok($"{output.Name}: {output.Records} records written{omissions}");
     }
 }

@@ -41,7 +41,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
 
     private int Outstanding => session.InFlight.Count - _toResend.Count;
 
-    private bool HasRoom => wire.WaitingBytes < ClientWire.DeliveryBytesMax && Outstanding < receiveMaximum;
+    private bool HasRoom => !context.WithholdsAll && wire.WaitingBytes < ClientWire.DeliveryBytesMax && Outstanding < receiveMaximum;
 
     public bool Takes(int qos) => HasRoom && _toResend.Count == 0 && session.InFlight.HasRoom(qos, session.ExpirySeconds > 0);
 
@@ -134,8 +134,8 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
     }
 
     /// <summary>After a move or a restart, this gateway may not have the message yet.</summary>
-    private bool CanResend(in SentMessage sent) => sent.Origin is not null ? context.Retained.Ready
-        : sent.Lane >= Lane.Direct || (store.IsAligned && !sent.Place.IsAfter(store.HeadOf(sent.Lane)));
+    private bool CanResend(in SentMessage sent) => sent.Origin is not null ? context.Retained.Ready && !context.WithholdsOrdered
+        : sent.Lane >= Lane.Direct || (store.IsAligned && !context.WithholdsOrdered && !sent.Place.IsAfter(store.HeadOf(sent.Lane)));
 
     private void Resend(in SentMessage sent)
     {

@@ -53,6 +53,7 @@ internal sealed class SharedGroup(BrokerContext context, ConnectionTable table, 
         if (_reader is not { Session: var session } || ((Connection)caller.Owner!).Delivery?.Takes(1) != true) return false;
         for (; session.Returned.TryPeek(out var sent); session.Returned.Dequeue())
         {
+            if (context.WithholdsOrdered && sent.Lane != Lane.Direct) return false;
             session.Lent.Remove(sent);
             if (_reader.FindAgain(sent, out var number) is not { } block || TrySend(session, sent.Lane, block, number)) continue;
             session.Lent.Add(sent);

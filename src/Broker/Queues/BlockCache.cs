@@ -44,6 +44,17 @@ internal sealed class BlockCache
         _durable.Enqueue(address);
     }
 
+    /// <summary>Drops the blocks of a durable file.</summary>
+    public void Forget(long file)
+    {
+        for (var left = _durable.Count; left > 0; left--)
+        {
+            var address = _durable.Dequeue();
+            if (address.FileIndex != file) _durable.Enqueue(address);
+            else if (_blocks.Remove(address, out var block)) _bytes -= block.MemoryBytes;
+        }
+    }
+
     public void OnSyncRequested(long ticket)
     {
         while (_appended.TryDequeue(out var address)) _syncing.Enqueue((ticket, address));

@@ -42,6 +42,12 @@ internal sealed class BrokerContext(BrokerParts parts)
     /// <summary>Gets or sets whether the disk must be synced at the end of the turn.</summary>
     public bool MustSync { get; set; }
 
+    /// <summary>Gets or sets whether no message may be sent, because an erasure is under way or may be about to begin.</summary>
+    public bool WithholdsAll { get; set; }
+
+    /// <summary>Gets or sets whether ordered messages must wait, because the cores may have erased some.</summary>
+    public bool WithholdsOrdered { get; set; }
+
     /// <summary>Returns the time by which to expire what is kept for some nanoseconds. Clock steps and downtime delay it.</summary>
     public long ExpiryTime(long lifetime) => _expiry.Clock.TimeFor(lifetime);
 

@@ -12,7 +12,7 @@ internal sealed class MessageLog
 {
     public const int FileBytes = 2 * 1024 * 1024;
 
-    private const byte StateKind = 1, BlockKind = 2;
+    private const byte StateKind = 1, BlockKind = 2, PaddingKind = 3;
 
     private readonly BrokerContext _context;
     private readonly Func<Place, ReadOnlyMemory<byte>, MessageBlock> _decode;
@@ -45,6 +45,9 @@ internal sealed class MessageLog
     public ulong CompleteAfter { get; set; }
 
     public long Bytes => _log.TotalBytes;
+
+    /// <summary>Gets how often a file was rewritten. Each time, all addresses become invalid.</summary>
+    public int Rewrites { get; private set; }
 
     /// <summary>Gets the end of what <see cref="DropOldest"/> would delete; null if there is only one file.</summary>
     public Place? EndOfOldest => _files.Count > 1 ? _files[1].Before : null;
@@ -79,6 +82,35 @@ internal sealed class MessageLog
         _log.DropBefore(_files[0].First.FileIndex);
     }
 
+    /// <summary>Begins a new file, and returns the earlier ones.</summary>
+    public List<long> CloseFiles()
+    {
+        Roll();
+        return [.. _files.SkipLast(1).Select(file => file.First.FileIndex)];
+    }
+
+    /// <summary>Replaces the contents of some blocks in a closed and durable file, unless it has been deleted.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="change">Returns the new content of a block, which is empty to remove it; null to keep it.</param>
+    /// <exception cref="IOException">The file cannot be read or replaced.</exception>
+    public void Rewrite(long file, Func<ReadOnlyMemory<byte>, byte[]?> change)
+    {
+        var (records, isChanged) = (new List<(byte, byte[])>(), false);
+        _log.Scan(RecordLog.FirstOf(file), file + 1, (_, kind, stored) =>
+        {
+            var body = stored.ToArray();
+            if (kind == BlockKind && ContentStartOf(body) is var start && change(body.AsMemory(start)) is { } content)
+                (isChanged, body) = (true, content.Length == 0 ? [] : [.. body.AsSpan(0, start), .. content]);
+            if (kind != PaddingKind && body.Length > 0) records.Add((kind, body));
+        });
+        if (!isChanged) return;
+        if (_log.Damage.Any(damage => damage.FileIndex == file)) // The new file no longer shows it.
+            SetCompleteAfter(Math.Max(CompleteAfter, _files.Find(later => later.First.FileIndex > file).Before.Position));
+        _log.Rewrite(file, records, PaddingKind);
+        Cache.Forget(file);
+        Rewrites++;
+    }
+
     /// <summary>Returns the first block with messages after a cursor; null if there is none.</summary>
     /// <param name="cursor">The cursor.</param>
     /// <param name="address">Where to start looking, or the default. It is moved to that block.</param>
@@ -107,13 +139,21 @@ internal sealed class MessageLog
         return Place.Read(reader);
     }
 
+    private static int ContentStartOf(byte[] record)
+    {
+        using var reader = Records.Open(record);
+        Place.Read(reader);
+        ReadCounts(reader, null);
+        return (int)reader.BaseStream.Position;
+    }
+
     private RecordAddress StartFor(Place cursor) => _files[Math.Max(0, _files.FindLastIndex(file => !file.Before.IsAfter(cursor)))].First;
 
     /// <summary>Reads the block at an address if it ends after the cursor. Otherwise moves the address on, and returns null.</summary>
     private MessageBlock? Load(Place cursor, ref RecordAddress address)
     {
-        var result = _log.Read(address, out _, out var body);
-        if (result != LogReadResult.Read)
+        var result = _log.Read(address, out var kind, out var body);
+        if (result != LogReadResult.Read || kind == PaddingKind)
         {
             address = LeaveFile(address.FileIndex, result == LogReadResult.Damaged);
             return null;

@@ -10,6 +10,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
 
     private readonly MessageLog _log = store.Logs[lane];
     private RecordAddress _address;
+    private int _rewrites; // Of the queue, when that address was found.
     private Place _connectedAt;
     private bool _isFound;
 
@@ -74,6 +75,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
     private bool Enter()
     {
         if (subscriptions.All.Count == 0) return false;
+        if (_rewrites != _log.Rewrites) (_rewrites, _address) = (_log.Rewrites, default);
         Block = _log.Find(Cursor, ref _address);
         var complete = _log.CompleteAfter;
         var isBehind = Cursor.Position < complete || (Cursor.Position == complete && Cursor.Index != Place.End);

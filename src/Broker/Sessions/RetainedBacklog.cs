@@ -13,7 +13,7 @@ internal sealed class RetainedBacklog(BrokerContext context, MessageStore store,
     private Queue<string>? _names;
 
     /// <summary>Gets the subscription that <see cref="Take"/> serves; null if it must not be called.</summary>
-    public Subscription? Next => context.Retained.Ready ? _order.First?.Value.Via : null;
+    public Subscription? Next => context.Retained.Ready && !context.WithholdsOrdered ? _order.First?.Value.Via : null;
 
     public bool Contains(string filter) => _due.ContainsKey(filter);
 

@@ -9,7 +9,7 @@ internal sealed class SessionReader(BrokerContext context, MessageStore store, S
 {
     public const int BudgetPerTurn = 8 * 1024;
 
-    private readonly (Place Place, RecordAddress Address)[] _found = new (Place, RecordAddress)[Lane.Count];
+    private readonly (Place Place, RecordAddress Address, int Rewrites)[] _found = new (Place, RecordAddress, int)[Lane.Count];
     private int _budget = BudgetPerTurn;
     private int _directBudget = BudgetPerTurn; // Separate, so that a core that floods a crash-tolerant topic cannot starve the others.
     private bool _wasDirect;
@@ -22,7 +22,7 @@ internal sealed class SessionReader(BrokerContext context, MessageStore store, S
         var (bulk, urgent, direct) = (session.Readers[Lane.Bulk], session.Readers[Lane.Urgent], session.Readers[Lane.Direct]);
         next = null;
         var hasDirect = direct.Seek(ref _directBudget) && direct.Block is not null;
-        if (store.IsAligned && (!hasDirect || _wasDirect))
+        if (store.IsAligned && !context.WithholdsOrdered && (!hasDirect || _wasDirect))
         {
             if (!urgent.Seek(ref _budget)) return false;
             var overtakes = urgent.Block is { } block
@@ -50,10 +50,12 @@ internal sealed class SessionReader(BrokerContext context, MessageStore store, S
     public MessageBlock? FindAgain(in SentMessage sent, out int number)
     {
         ref var last = ref _found[sent.Lane];
-        last = (sent.Place, last.Place.IsAfter(sent.Place) ? default : last.Address);
+        var rewrites = store.Logs[sent.Lane].Rewrites;
+        last = (sent.Place, last.Place.IsAfter(sent.Place) || last.Rewrites != rewrites ? default : last.Address, rewrites);
         var block = store.Logs[sent.Lane].Find(sent.Before, ref last.Address);
         number = block?.CountUpTo(sent.Before) ?? 0;
         if (block?.End != sent.Place with { Index = Place.End } || number == block.Messages.Length) session.Losses.AddOverflow();
+        else if (block.Messages[number].Index != sent.Place.Index) return null; // It was erased.
         else if (!session.Subscriptions.MayGet(block.Messages[number].Topic)) return null;
         else if (block.Check(ref block.Messages[number], context) is null) session.Losses.AddRejected("protection");
         else return block;

@@ -85,4 +85,7 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
 
     /// <summary>Gets all of them.</summary>
     public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed, WardenBypassed];
+
+    /// <summary>Returns whether a rule raises one alarm for each outage of a node or an agent.</summary>
+    public static bool IsOutage(string rule) => rule == NodeDown.Id || rule == AgentDown.Id;
 }

@@ -23,13 +23,16 @@ public enum IncidentChangeKind : byte
 
     /// <summary>It was reopened.</summary>
     Reopened,
+
+    /// <summary>The outage of one of its alarms has ended, which closed that alarm. Requires feature level 5.</summary>
+    Recovered,
 }
 
 /// <summary>The feed's entry for a change of an incident. Only outputs with the content <c>incidents</c> receive it.</summary>
 /// <param name="Incident">The incident.</param>
 /// <param name="Kind">What happened.</param>
 /// <param name="Other">The other incident of a merge or split.</param>
-/// <param name="Alarms">The alarms that a split moved.</param>
+/// <param name="Alarms">The alarms that a split moved, or whose outage has ended.</param>
 /// <param name="By">Who did it; empty for the cores.</param>
 /// <param name="Text">The note, owner or reason; may be empty.</param>
 /// <param name="Time">Agreed time, in nanoseconds since 1970 UTC.</param>

@@ -22,7 +22,7 @@ internal static class OutputTable
                 Number(output.LagEvents),
                 (output.WaitingSince ?? output.StandsSince) is { } since ? Age(DateTimeOffset.UtcNow - since) : "-",
                 Number(output.Refused),
-                Output.Printable(output.Trouble ?? OrderOf(output)));
+                Output.Printable(output.Trouble ?? output.Omissions ?? OrderOf(output)));
         }
 
         return table;

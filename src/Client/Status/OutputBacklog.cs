@@ -1,3 +1,5 @@
+using Massif.Contracts;
+
 namespace Massif.Client;
 
 /// <summary>What outputs have not written yet. A gateway writes only what f + 1 cores have.</summary>
@@ -11,7 +13,7 @@ public static class OutputBacklog
         foreach (var name in reports.SelectMany(replica => replica.Report!.Outputs).Select(output => output.Name).Distinct())
         {
             var waiting = reports
-                .Select(replica => (replica.Id, Events: replica.Report!.Outputs.FirstOrDefault(one => one.Name == name)?.LagEvents ?? 0))
+                .Select(replica => (replica.Id, Events: AtCore(replica.Report!.Outputs.FirstOrDefault(one => one.Name == name))))
                 .ToList();
             var all = new Votes(status.Faults).Highest(waiting.Select(one => one.Events));
             // While events arrive, the answers are from different moments.
@@ -20,4 +22,6 @@ public static class OutputBacklog
             yield return (name, all);
         }
     }
+
+    private static long AtCore(OutputReport? output) => output is null ? 0 : output.LagEvents - (output.Queued ?? 0);
 }

@@ -86,8 +86,8 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     /// <summary>Gets whether it waits until an operator lets it go on.</summary>
     public bool Paused { get; init; }
 
-    /// <summary>Gets the longest time that a record waits for its destination. Older ones are left out and reported as a gap.</summary>
-    public TimeSpan WaitMax { get; init; } = TimeSpan.FromDays(30);
+    /// <summary>Gets how long a record may wait for its destination; null for no limit. Older ones are reported as a gap.</summary>
+    public TimeSpan? WaitMax { get; init; }
 
     /// <summary>How long an event waits for earlier ones; null if the output does not sort by time.</summary>
     public TimeSpan? OrderWait { get; init; }
@@ -269,7 +269,9 @@ public sealed class OutputList
             From = map.Enum<OutputStart>("from", OutputStart.Now),
             Format = map.Has("format") ? map.Text("format") : null,
             Paused = map.Flag(OutputDefinition.PausedKey, false),
-            WaitMax = map.Duration("wait_max", TimeSpan.FromMinutes(1), TimeSpan.FromDays(3650), TimeSpan.FromDays(30)),
+            WaitMax = map.Duration("wait_max", TimeSpan.FromMinutes(1), TimeSpan.FromDays(3650), TimeSpan.Zero) is { Ticks: > 0 } wait
+                ? wait
+                : null,
             Retries = (int)map.Integer(OutputDefinition.RetriesKey, 0, int.MaxValue, 0),
             OrderWait = Feature.TimeOrderedOutputs.IsAt(level) ? ReadOrderWait(map, content) : null,
         };

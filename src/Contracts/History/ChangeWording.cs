@@ -101,6 +101,7 @@ public static class ChangeWording
     {
         "note.closed" => Closed(c),
         "cause.fired_again" => "the rule fired again",
+        "cause.outage_ended" => "the outage has ended",
         "cause.time_reset" => "agreed time was reset",
         "cause.longer_block" => $"command {c["command"]} blocks it for longer",
         "cause.longer_detail" => $"command {c["command"]} keeps it on for longer",

@@ -153,8 +153,8 @@ public sealed record EdgeMemberReport(string Edge, MemberReport Member);
 /// <param name="Name">Its name.</param>
 /// <param name="Gateway">ID of its gateway.</param>
 /// <param name="Position">Everything up to this feed position has been written.</param>
-/// <param name="LagEvents">Number of events after that position.</param>
-/// <param name="Records">Number of records written.</param>
+/// <param name="LagEvents">Number of events after that position, plus what is queued at the gateway.</param>
+/// <param name="Records">Number of records, notifications or ticket updates that the destination has accepted.</param>
 /// <param name="Refused">Number of records that the destination rejected permanently.</param>
 /// <param name="Trouble">Why nothing is being written. Absent if healthy.</param>
 public sealed record OutputReport(
@@ -166,6 +166,15 @@ public sealed record OutputReport(
     ulong Refused = 0,
     string? Trouble = null)
 {
+    /// <summary>Gets how many records, notifications or tickets wait at the gateway. Absent if none do.</summary>
+    public long? Queued { get; init; }
+
+    /// <summary>Gets how many records were shortened to fit the destination. Absent if none were.</summary>
+    public long? Shortened { get; init; }
+
+    /// <summary>Gets how often entries were deleted or had expired before they were written. Absent if none were.</summary>
+    public long? Gaps { get; init; }
+
     /// <summary>Gets the time of the oldest pending entry. Absent if there is none.</summary>
     public DateTimeOffset? WaitingSince { get; init; }
 
@@ -188,6 +197,16 @@ public sealed record OutputReport(
     /// <summary>Gets whether nothing was written for <see cref="OutputDefinition.StuckAfter"/> although something waits.</summary>
     [JsonIgnore]
     public bool IsStuck => !Paused && StandsSeconds > OutputDefinition.StuckAfter.TotalSeconds;
+
+    /// <summary>Gets in words what the destination lacks although it has accepted the records; null if nothing.</summary>
+    [JsonIgnore]
+    public string? Omissions => (Gaps, Shortened) switch
+    {
+        (null, null) => null,
+        (_, null) => FormattableString.Invariant($"gaps: {Gaps}"),
+        (null, _) => FormattableString.Invariant($"shortened records: {Shortened}"),
+        _ => FormattableString.Invariant($"gaps: {Gaps}, shortened records: {Shortened}"),
+    };
 
     /// <summary>Gets what an operator can do when nothing is written: a sentence without a full stop.</summary>
     [JsonIgnore]

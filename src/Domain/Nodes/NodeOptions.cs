@@ -27,7 +27,11 @@ public enum LogThreshold : byte
 /// <param name="StopAtFreePercent">New payloads wait if less than this percentage of the file system is free.</param>
 /// <param name="Archive">How long it keeps events for search; null if it does not.</param>
 public sealed record CoreOptions(
-    IPEndPoint ApiListen, string RulesFile, long JournalLimitBytes, int StopAtFreePercent, ArchiveSettings? Archive);
+    IPEndPoint ApiListen, string RulesFile, long JournalLimitBytes, int StopAtFreePercent, ArchiveSettings? Archive)
+{
+    /// <summary>Gets whether the file sets <see cref="JournalLimitBytes"/>. The default yields to the backlog of outputs.</summary>
+    public bool HasJournalLimit { get; init; }
+}
 
 /// <summary>The settings of one node: paths, addresses, limits. Read from <c>node.yaml</c>; all paths are full paths.</summary>
 public sealed record NodeOptions

@@ -69,7 +69,10 @@ internal static class NodeOptionsReader
             rules.Length == 0 ? "" : Path.GetFullPath(rules, directory),
             map.Integer("journal_limit_mib", 16, LimitMebibytesMax, 10 * 1024) * Mebibyte,
             (int)map.Integer("stop_at_free_percent", 0, 50, 5),
-            ArchiveSettings.Read(map.Map("archive", required: false), data, directory));
+            ArchiveSettings.Read(map.Map("archive", required: false), data, directory))
+        {
+            HasJournalLimit = map.Has("journal_limit_mib"),
+        };
         map.End();
         return options;
     }

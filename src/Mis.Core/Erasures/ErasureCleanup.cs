@@ -24,6 +24,9 @@ internal sealed class ErasureCleanup(
     /// <summary>Gets the entries of the ledger that it wants erased.</summary>
     public IReadOnlyList<long> Entries { get; private set; } = [];
 
+    /// <summary>Gets what waits for the gateways; null below feature level 5.</summary>
+    public GatewayErasures? Gateways { get; init; }
+
     /// <summary>Does the next steps. Returns what it waits for; null if it has nothing left to do.</summary>
     /// <param name="redactions">All redactions. The archives hide their events.</param>
     /// <param name="state">The replicated state, which is not older than they are.</param>
@@ -55,6 +58,7 @@ internal sealed class ErasureCleanup(
         deletion.IsPurged = true;
         var remains = archives.FindRemains();
         if (remains.Find(remain => remain.Place != ErasurePlace.Locked) is { } remain) return remain.Reason;
+        if (Gateways?.WaitingFor(deletion.Through) is { } gateways) return gateways;
         Progress = Progress with
         {
             Deleted = Math.Max(Progress.Deleted, deletion.Through),

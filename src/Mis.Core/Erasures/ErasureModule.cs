@@ -20,7 +20,8 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         var archives = new ErasedArchives(core.Domain, search.Archives is null ? null : search.ArchiveOf);
         var poster = new Poster(own.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
         var service = new ErasureService(
-            self, own, archives, HoldsOf, poster, reported => new(own, archives, BeginPurge, reported));
+            self, own, archives, HoldsOf, poster,
+            reported => new(own, archives, BeginPurge, reported) { Gateways = host.Replica.Gateways });
         var (erasures, log, seen) = (host.State.Get<AgreedErasures>(), host.State.Ledger!, default(ErasureState));
         Follow();
         core.AfterTurn.Add(_ => Follow());

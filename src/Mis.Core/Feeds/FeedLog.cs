@@ -86,7 +86,11 @@ internal sealed class FeedLog
     /// <summary>Gets or sets the first position that the archive has not stored. A lowered limit does not delete it.</summary>
     public ulong Unarchived { get; set; } = ulong.MaxValue;
 
-    private bool IsOldestNeeded => _log.TotalBytes <= _ceiling && Index.Files[1].First > Unarchived;
+    /// <summary>Gets or sets the first position that an output needs. The limit does not delete it.</summary>
+    public ulong Unforwarded { get; set; } = ulong.MaxValue;
+
+    private bool IsOldestNeeded =>
+        Index.Files[1].First > Unforwarded || (_log.TotalBytes <= _ceiling && Index.Files[1].First > Unarchived);
 
     /// <summary>Appends entries. They replace what was written at their positions before the replica went back.</summary>
     public void Append(FeedRecord record)

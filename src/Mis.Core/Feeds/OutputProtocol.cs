@@ -97,6 +97,7 @@ public sealed class OutputProtocol : IProtocol
         {
             if (OutputFrames.ReadAck(body) is not { } ack) return false;
             if (ack.Sorted is not null && !_kernel.Parts.Domain.Has(Feature.TimeOrderedOutputs)) return false;
+            if (ack.Counts != default && !_kernel.Parts.Domain.Has(Feature.OutputCounts)) return false;
             if (ack.Output == OutputKey.OfBroker(from) && BrokerOf(from) is null) AddBroker(from, now);
             _onAck.Count(TakeAck(from, ack, now.Now));
             return true;

@@ -93,6 +93,8 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <summary>Gets when the last report came.</summary>
     public Instant ReportedAt { get; private set; }
 
+    private OutputCounts Counts => Report?.Counts ?? default;
+
     private ulong Written => _sorted?.Written ?? Sender.Acked;
 
     /// <summary>Restores what the gateway said before this session began.</summary>
@@ -141,7 +143,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
         _seen = now;
         _reportDue ??= now.PlusMilliseconds(ReportMs);
         if (now < _countAt) return;
-        (_lag.Value, _countAt) = (Waiting().Events, now.PlusMilliseconds(1_000));
+        (_lag.Value, _countAt) = (Waiting().Events + Counts.Queued, now.PlusMilliseconds(1_000));
     }
 
     /// <summary>The output does not exist any more.</summary>
@@ -151,8 +153,12 @@ internal sealed class OutputSession : IForwardingSenderEffects
     public OutputReport Status()
     {
         var (lag, since) = Waiting();
+        lag += Counts.Queued;
         return new(Definition.QualifiedName, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Error())
         {
+            Queued = Counts.Queued > 0 ? Counts.Queued : null,
+            Shortened = Counts.Shortened > 0 ? Counts.Shortened : null,
+            Gaps = Counts.Gaps > 0 ? Counts.Gaps : null,
             WaitingSince = since,
             StandsSeconds = _standstill.Nanoseconds / 1_000_000_000,
             GatewayIsLinked = _kernel.Parts.Links.IsUp(_gateway),

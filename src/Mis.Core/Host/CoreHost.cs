@@ -67,6 +67,7 @@ public sealed class CoreHost
     private readonly JournalSpan _span;
     private readonly EdgeStatuses _edges;
     private readonly Admission _admission;
+    private readonly BacklogRetention? _backlog;
     private readonly LedgerStaging? _staging;
     private readonly Dictionary<string, long> _earlierReasons; // Counters outlive the epoch, but its evidence and members may not.
 
@@ -90,12 +91,14 @@ public sealed class CoreHost
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
         Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch, ended?.Feed);
         if (hasArchive) Feed.Log.Unarchived = 1;
+        if (parts.BacklogDays is not null) Feed.Log.Unforwarded = 1;
         State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
         _admission = new(parts.Domain, State, parts.Counters);
         _staging = ledger as LedgerStaging;
         _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now, ended);
         if (_staging is not null) _replica.Divergence?.Withdraw += _staging.Withdraw;
         _span = new(_replica, Feed);
+        if (parts.BacklogDays is { } days) _backlog = new(_replica, days);
         Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
     }
@@ -176,6 +179,7 @@ public sealed class CoreHost
 
         Pacer?.EndTurn();
         _span.EndTurn();
+        _backlog?.EndTurn(now);
     }
 
     /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>

@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Mis.Core.Attestations;
 using Massif.Mis.Core.Commands;
+using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Fleet;
 using Massif.Mis.Core.Ledgers;
@@ -22,6 +23,7 @@ using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Attestations;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Erasures;
 using Massif.Replicated.Fleet;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Time;
@@ -63,6 +65,8 @@ public sealed class Replica
         if (state.Find<AgreedRetained>() is { } retained) Kernel.Add(new RetainedProtocol(parts.Links, retained, () => feed.Position));
         if (parts.Domain.Has(Feature.JournalMarks)) Kernel.Add(new RollbackProtocol(Kernel, Start, () => feed.Head));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
+        if (parts.Domain.Has(Feature.ErasedCopies) && state.Get<AgreedErasures>() is var erasures)
+            Gateways = Kernel.Add(new GatewayErasures(parts.Domain, parts.Links, ReadRedactions, () => erasures.Current));
         Kernel.Add(new CommandProtocol(Kernel, state) { LacksState = () => Order.LacksStart });
         if (parts.Domain.Has(Feature.QuietEdges))
             Kernel.Add(new QuietProtocol(Kernel, Order.Core, new(state, () => Order.LacksStart)));
@@ -135,6 +139,9 @@ public sealed class Replica
     /// <summary>Gets the core of the broadcast, which may be read between turns.</summary>
     public ReliableBroadcast Core => Broadcast.Core;
 
+    /// <summary>Gets what passes erasures on to the gateways; null below feature level 5.</summary>
+    internal GatewayErasures? Gateways { get; }
+
     /// <summary>Gets what compares agreed time with the clock.</summary>
     internal TimeWatch Time { get; }
 
@@ -178,4 +185,6 @@ public sealed class Replica
     /// <summary>Reads a batch that this replica has, delivered or not; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(in InstanceId instance, in Digest digest, out EncodedBatch batch) =>
         Broadcast.TryRead(instance, digest, out batch);
+
+    private Ledger.Redactions? ReadRedactions() => Outputs.Entries.ReadRedactions();
 }

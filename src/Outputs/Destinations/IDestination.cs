@@ -29,7 +29,7 @@ public interface IDestination : IAsyncDisposable
     Task<WriteResult> WriteAsync(IReadOnlyList<OutputRecord> records, CancellationToken cancel);
 }
 
-/// <summary>A destination that also has something to do when no block comes.</summary>
+/// <summary>A destination that queues what it takes at the gateway, and sends it when that is due.</summary>
 public interface ITimedDestination : IDestination
 {
     /// <summary>Gets how long it has nothing to do; null while only a block can change that.</summary>
@@ -39,6 +39,10 @@ public interface ITimedDestination : IDestination
     /// <param name="cancel">Ends the attempt.</param>
     /// <returns>Why something could not be done; null if nothing is wrong. It tries again by itself.</returns>
     Task<string?> ContinueAsync(CancellationToken cancel);
+
+    /// <summary>Returns how much the other side has accepted since the last call, and how much waits now.</summary>
+    /// <param name="queuedBefore">How much waited at the last call, which may have been to an earlier instance.</param>
+    (long Delivered, long Queued) TakeCounts(long queuedBefore);
 
     /// <summary>Hands over the work that it accepted but then gave up, as records that an operator can have resent.</summary>
     void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store)
@@ -112,6 +116,9 @@ public sealed record DestinationContext(string Output, string Directory, TimePro
 
     /// <summary>Gets the addresses that it may reach; null for all. A kind that obeys it is in <see cref="SharedGatewayRules"/>.</summary>
     public AddressLimit? Limit { get; init; }
+
+    /// <summary>Gets the function that returns whether records may leave, because the gateway has missed no erasure.</summary>
+    public Func<bool> MaySend { get; init; } = static () => true;
 
     /// <summary>Gets the name of the output's tenant; null for the default one.</summary>
     public string? Tenant { get; init; }

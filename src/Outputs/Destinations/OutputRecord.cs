@@ -17,6 +17,9 @@ public readonly struct RecordId
     /// <summary>Gets the edge that published the event; null for what is no event.</summary>
     public string? Edge => _event.Edge;
 
+    /// <summary>Gets the ID of the event; null for what is no event.</summary>
+    internal EventId? Event => _text is null ? _event : null;
+
     /// <summary>In a sorted output, a number that the events of one step share within their block; otherwise 0.</summary>
     internal int Step { get; init; }
 
@@ -33,7 +36,11 @@ public readonly struct RecordId
 /// <param name="Id">Its identity.</param>
 /// <param name="Time">Its time, nanoseconds since 1970 UTC: that of the event, or when the alarm or change was made.</param>
 /// <param name="Bytes">The record, without a line end. Valid until <see cref="IDestination.WriteAsync"/> has ended.</param>
-public readonly record struct OutputRecord(RecordId Id, long Time, ReadOnlyMemory<byte> Bytes);
+public readonly record struct OutputRecord(RecordId Id, long Time, ReadOnlyMemory<byte> Bytes)
+{
+    /// <summary>Gets the IDs of the alarms and other events that it quotes, for erasures; null for none.</summary>
+    internal IReadOnlyList<string>? Quotes { get; init; }
+}
 
 /// <summary>A record that a destination will never take.</summary>
 /// <param name="Index">Its index in the block.</param>
@@ -55,4 +62,7 @@ public sealed record WriteResult(IReadOnlyList<RefusedRecord> Refused, ReadOnlyM
     /// Null means all if the whole block was rejected, and none otherwise.
     /// </summary>
     public int? Undecided { get; init; }
+
+    /// <summary>Gets how many of the accepted records were shortened to fit.</summary>
+    public int Shortened { get; init; }
 }

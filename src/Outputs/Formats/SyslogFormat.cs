@@ -42,6 +42,17 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
 
     private static ReadOnlySpan<byte> ByteOrderMark => [0xEF, 0xBB, 0xBF];
 
+    /// <summary>Returns the length of a message's header, with the byte order mark; 0 if it has none.</summary>
+    public static int LengthOfHeader(SyslogHeader header, ReadOnlySpan<byte> message)
+    {
+        if (header == SyslogHeader.None) return 0;
+        // No part has a space in it, except for the structured data, and for the time of RFC 3164, which has a fixed length.
+        var (length, spaces) = header == SyslogHeader.Rfc5424 ? (0, 8) : (message.IndexOf((byte)'>') + 17, 2);
+        for (; spaces > 0 && length < message.Length; length++)
+            if (message[length] == ' ') spaces--;
+        return spaces > 0 ? 0 : length + (message[length..].StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0);
+    }
+
     /// <inheritdoc />
     public void Write(IBufferWriter<byte> destination, in EventView view, EventId id)
     {

@@ -21,6 +21,8 @@ internal sealed class Delivery(
     /// <summary>The most records in a block.</summary>
     public const int RecordsMax = 8_192;
 
+    private const string Stalled = "the destination rejects every record";
+
     private static readonly TimeSpan SingleFirst = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SingleLongest = TimeSpan.FromHours(1);
 
@@ -68,10 +70,11 @@ internal sealed class Delivery(
         }
 
         await link.StartAsync();
+        if (UpdateCounts()) await ReportAsync(); // An erasure may have changed the queue.
     }
 
     /// <summary>Delivers or holds a block, however long it takes, and reports that everything up to a position is done.</summary>
-    public async Task WriteAsync(IReadOnlyList<OutputRecord> records, FeedProgress feed)
+    public async Task WriteAsync(IReadOnlyList<OutputRecord> records, FeedProgress feed, int gaps = 0)
     {
         if (_isReplay && records.Count > 0)
         {
@@ -87,7 +90,8 @@ internal sealed class Delivery(
             if (records.Count > 0) await ReportAsync();
         }
 
-        _progress = _progress.At(feed);
+        if (gaps > 0) WriterLog.Gap(context.Logger, context.Output);
+        _progress = _progress.At(feed) with { Counts = _progress.Counts with { Gaps = _progress.Counts.Gaps + (uint)gaps } };
         await FinishAsync();
     }
 
@@ -112,6 +116,7 @@ internal sealed class Delivery(
     private async Task FinishAsync()
     {
         _fileError = _refused.Store();
+        if (link.Timed is not null) await link.WaitForPermitAsync();
         var error = link.Timed is { } timed ? await timed.ContinueAsync(stop) : null;
         link.Timed?.MoveRejected(Reject);
         await ReportAsync(error);
@@ -119,12 +124,24 @@ internal sealed class Delivery(
 
     private async Task ReportAsync(string? other = null)
     {
-        var stall = IsStalled ? $"the destination rejects every record: {_reason}" : null;
-        if (stall is not null && !_wasStalled) WriterLog.Fails(context.Logger, null, context.Output, DestinationLink.Shown(stall));
+        var stall = IsStalled ? $"{Stalled}: {_reason}" : null;
+        if (stall is not null && !_wasStalled) WriterLog.Fails(context.Logger, null, context.Output, Stalled);
         if (stall is null && _wasStalled) WriterLog.Works(context.Logger, context.Output);
         _wasStalled = stall is not null;
+        UpdateCounts();
         _progress = _progress with { Mark = link.Mark };
         await report(_progress, DestinationLink.Shown(stall ?? _fileError ?? other ?? ""));
+    }
+
+    /// <summary>Counts what has left the destination's queue, and what waits there or is held. Returns whether that has changed.</summary>
+    private bool UpdateCounts()
+    {
+        var before = _progress.Counts.Queued;
+        var (delivered, queued) = link.Timed?.TakeCounts(before) ?? default;
+        if (_held.All.Count > 1) queued += _held.All.Count; // A single one is listed as rejected.
+        var counts = _progress.Counts with { Queued = uint.CreateSaturating(queued) };
+        _progress = _progress with { Records = _progress.Records + (ulong)delivered, Counts = counts };
+        return delivered > 0 || queued != before;
     }
 
     /// <summary>Sends a new block. Returns the records that were rejected and cannot be held.</summary>
@@ -183,7 +200,8 @@ internal sealed class Delivery(
     private bool Count(IReadOnlyList<OutputRecord> records, WriteResult result)
     {
         var accepted = records.Count - result.Refused.Count;
-        _progress = _progress with { Records = _progress.Records + (ulong)accepted };
+        var counts = _progress.Counts with { Shortened = _progress.Counts.Shortened + (uint)result.Shortened };
+        _progress = _progress with { Records = _progress.Records + (link.Timed is null ? (ulong)accepted : 0), Counts = counts };
         if (result.Refused.Count > 0) _reason = result.Refused[^1].Reason;
         if (accepted == 0) (_failures, _failedAt) = (_failures + 1, context.Time.GetTimestamp());
         return accepted > 0;

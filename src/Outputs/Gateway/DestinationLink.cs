@@ -22,6 +22,7 @@ internal sealed class DestinationLink(
     public static readonly TimeSpan PauseLongest = TimeSpan.FromSeconds(10);
 
     private const int MaxErrorLength = 300;
+    private const int SilentPauses = 25; // The cores confirm within moments after a start.
 
     private IDestination? _destination;
     private bool _isOpen;
@@ -44,11 +45,22 @@ internal sealed class DestinationLink(
     /// <summary>Writes a block, however long it takes.</summary>
     public Task<WriteResult> WriteAsync(IReadOnlyList<OutputRecord> records) => RetryAsync(async () =>
     {
+        await WaitForPermitAsync();
         if (!_isOpen) await OpenAsync();
         var result = await Destination.WriteAsync(records, stop);
         Mark = result.Mark;
         return result;
     });
+
+    /// <summary>Waits until <see cref="DestinationContext.MaySend"/>.</summary>
+    public async Task WaitForPermitAsync()
+    {
+        for (var pauses = 1; !context.MaySend(); pauses++)
+        {
+            if (pauses == SilentPauses) await report("the cores have not confirmed that the gateway knows all erasures");
+            await Task.Delay(PauseFirst, context.Time, stop);
+        }
+    }
 
     /// <summary>Runs an action until it succeeds.</summary>
     public Task RetryAsync(Action work) => RetryAsync(() =>
@@ -100,9 +112,8 @@ internal sealed class DestinationLink(
             var isKnown = problem is DestinationException;
             if (!isKnown) await CloseAsync();
             _isOpen = false;
-            var error = Shown(problem.Message);
-            if (pause == PauseFirst) WriterLog.Fails(context.Logger, isKnown ? null : problem, context.Output, error);
-            await report(error);
+            if (pause == PauseFirst) WriterLog.Fails(context.Logger, isKnown ? null : problem, context.Output, WriterLog.CauseOf(problem));
+            await report(Shown(problem.Message));
             await Task.Delay(pause, context.Time, stop);
         }
     }

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Outputs.Erasures;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
@@ -18,6 +19,8 @@ public sealed class GatewayHost
     private readonly IDisk _disk;
     private readonly IOutputWriters _writers;
     private readonly GatewayBroker? _broker;
+    private readonly IOutputStores? _stores;
+    private readonly ErasureWatch _erasures;
     private readonly ProgressLog _log;
     private readonly Counters _counters;
     private readonly VerdictCounters _onDigests, _onItem, _onGone;
@@ -26,6 +29,9 @@ public sealed class GatewayHost
     private readonly Queue<(long Ticket, uint Output, int Run, OutputProgress Progress)> _unsynced = new();
     private DomainDescription _domain;
     private RollbackWatch _rollback;
+    private HashSet<ushort>? _erasingTenants; // Null unless an erasure is under way.
+    private bool _isErasingFiles;
+    private Instant? _permitEnd;
     private long _ticket;
     private bool _mustSync;
     private int _runs;
@@ -38,6 +44,7 @@ public sealed class GatewayHost
     /// <param name="writers">The writers of the outputs.</param>
     /// <param name="counters">The counters of the node.</param>
     /// <param name="broker">The MQTT broker; null for none.</param>
+    /// <param name="stores">The files of the writers; null if they have none, so that erasures do not concern this gateway.</param>
     /// <exception cref="StorageFormatException">The state has another format version.</exception>
     public GatewayHost(
         DomainDescription domain,
@@ -46,11 +53,13 @@ public sealed class GatewayHost
         IDisk disk,
         IOutputWriters writers,
         Counters counters,
-        GatewayBroker? broker = null)
+        GatewayBroker? broker = null,
+        IOutputStores? stores = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _links, _disk, _writers, _counters) = (domain, self, links, disk, writers, counters);
-        (_log, _broker) = (new(disk), broker);
+        (_log, _broker, _stores, _erasures) = (new(disk), broker, stores, new(domain, links));
+        if (FollowsErasures) stores!.Permit(TimeSpan.Zero);
         _rollback = new(_log, domain.Quorums);
         if (_log[OutputKey.OfBroker(self).Number] is var (_, queued)) broker?.Open(queued); // It also serves without a quorum.
         (_onDigests, _onItem, _onGone) = (new("output_digests", counters), new("output_item", counters), new("output_gone", counters));
@@ -61,7 +70,7 @@ public sealed class GatewayHost
     {
         get
         {
-            var next = _broker?.NextDeadline;
+            var next = Instant.Earlier(_broker?.NextDeadline, FollowsErasures ? _erasures.NextDeadline : null);
             foreach (var output in _outputs.Values) next = Instant.Earlier(next, output.NextDeadline);
             return next;
         }
@@ -72,6 +81,8 @@ public sealed class GatewayHost
 
     /// <summary>Gets the outputs of this gateway, for tests.</summary>
     internal IReadOnlyCollection<GatewayOutput> Outputs => _outputs.Values;
+
+    private bool FollowsErasures => _stores is not null && _domain.Has(Feature.ErasedCopies);
 
     /// <summary>Processes one input.</summary>
     public void Step(in HostInput input, in ClockReading now)
@@ -87,6 +98,7 @@ public sealed class GatewayHost
                 foreach (var output in _outputs.Values) output.OnLink(peer, input.Kind == HostInputKind.LinkUp);
                 if (input.Kind == HostInputKind.LinkUp) _broker?.Host.OnLinkUp(peer);
                 if (input.Kind == HostInputKind.LinkUp) _rollback.OnLinkUp(peer);
+                if (input.Kind == HostInputKind.LinkUp) _erasures.OnLinkUp();
                 break;
             case HostInputKind.LinkUp or HostInputKind.LinkDown: break;
             case HostInputKind.DiskSynced: OnSynced(input.Ticket); break;
@@ -101,6 +113,7 @@ public sealed class GatewayHost
         ArgumentNullException.ThrowIfNull(next);
         _domain = next;
         _rollback = new(_log, next.Quorums);
+        _erasures.Restart(next);
         foreach (var list in _lists.Values) list.DropVotes();
         End(_outputs.Values.Where(output => next.TenantAt(output.Definition.Tenant.Number) is not { IsRemoved: false }));
         _broker?.ChangeDomain(next);
@@ -124,9 +137,28 @@ public sealed class GatewayHost
         _mustSync = true;
     }
 
+    /// <summary>The files of the writers are without what is erased.</summary>
+    /// <param name="lost">What they have lost, by the qualified name of the output.</param>
+    public void OnErased(IReadOnlyDictionary<string, ErasedRecords> lost)
+    {
+        _isErasingFiles = false;
+        _counters.Of("massif_output_erased_total").Add(lost.Values.Sum(one => (long)one.Rejected + one.Spooled + one.Others));
+        foreach (var output in _outputs.Values.Where(output => output is { Life: > 0, Definition.IsOfBroker: false }))
+        {
+            if (!_erasingTenants!.Contains(output.Definition.Tenant.Number)) continue;
+            var (own, progress) = (lost.GetValueOrDefault(output.Definition.QualifiedName), output.Progress);
+            Begin(output, output.Life + 1, progress with
+            {
+                Refused = progress.Refused - Math.Min(progress.Refused, (ulong)own.Rejected),
+                Counts = progress.Counts with { Queued = progress.Counts.Queued - Math.Min(progress.Counts.Queued, (uint)own.Spooled) },
+            });
+        }
+    }
+
     /// <summary>Ends a turn, and does what is due.</summary>
     public void EndTurn(in ClockReading now)
     {
+        if (FollowsErasures) FollowErasures(now.Now);
         string? error = null;
         foreach (var output in _outputs.Values)
         {
@@ -141,6 +173,33 @@ public sealed class GatewayHost
         _mustSync = false;
         _disk.Sync(++_ticket);
         _broker?.Host.OnSyncRequested(_ticket);
+    }
+
+    /// <summary>Applies and confirms erasures, and lets records leave only while the cores vouch that no other one is due (F14).</summary>
+    private void FollowErasures(Instant now)
+    {
+        if (_erasingTenants is not null && !_isErasingFiles && _broker?.Host.IsErasing != true)
+        {
+            _erasingTenants = null;
+            _erasures.OnApplied();
+        }
+
+        if (_erasingTenants is null && _erasures.TakePending() is { } erased)
+        {
+            (_erasingTenants, _isErasingFiles) = ([.. erased.Keys], true);
+            _stores!.Erase(erased);
+            if (_broker is not null && erased.TryGetValue(DomainTenant.Default.Number, out var ofBroker))
+            {
+                if (Find(OutputKey.OfBroker(_self)) is { Life: > 0 } feed) Begin(feed, feed.Life + 1, feed.Progress);
+                _broker.Host.Erase(ofBroker);
+            }
+        }
+
+        _erasures.Ask(now);
+        var end = _erasures.LeaseEnd;
+        if (_permitEnd != end) _stores!.Permit(TimeSpan.FromTicks((end.Nanoseconds - now.Nanoseconds) / TimeSpan.NanosecondsPerTick));
+        _permitEnd = end;
+        _broker?.Host.Withhold(now >= end, now >= end && _domain.Replicas.Count(core => _links.IsUp(core.Index)) > _domain.Quorums.Faults);
     }
 
     private bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
@@ -158,6 +217,8 @@ public sealed class GatewayHost
                 }
 
                 return true;
+            case FrameType.GatewayErasurePage when FollowsErasures: return _erasures.OnPage(from, body.Span);
+            case FrameType.OutputDigests or FrameType.OutputItem when !_erasures.IsCurrent(from): return true; // They are sent again.
             case FrameType.OutputDigests:
                 if (OutputFrames.ReadDigests(body.Span, out var key, out var first) is not { } digests) return false;
                 if (Find(key) is { } named) _onDigests.Count(named.OnDigests(from, first, digests));
@@ -184,6 +245,7 @@ public sealed class GatewayHost
     private void Rewind(ulong position, in ClockReading now)
     {
         _broker?.Host.OnRecovery();
+        _erasures.Restart(_domain);
         foreach (var number in _log.After(position))
         {
             var (life, progress) = _log[number]!.Value;

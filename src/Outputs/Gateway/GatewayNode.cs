@@ -27,7 +27,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         _writers = new(config.Domain, config.Options.DataDirectory, expiry, logger, input => reports.PostAsync(input));
         _runtime.Memory.Add("items per output waiting for their digests or for the destination", 2 * GatewayOutput.ItemBytesMax);
         if (config.Options.Mqtt is { } mqtt) _mqtt = new(_runtime, mqtt, disk, logger);
-        _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters, _mqtt?.Broker);
+        _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters, _mqtt?.Broker, _writers);
         _runtime.OnShown = new EpochChanger(_runtime, ChangeDomain, logger).OnShown;
     }
 

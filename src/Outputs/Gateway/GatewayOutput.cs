@@ -150,11 +150,11 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     {
         if (report.Run != Run) return false;
         var isNews = report.Error.Length > 0 != _error.Length > 0;
-        _error = report.Error;
+        var before = Progress;
+        (_error, Progress) = (report.Error, report.Progress ?? before);
+        isNews |= (Progress.Consumed, Progress.Sorted) == (before.Consumed, before.Sorted) && Progress.Counts != before.Counts;
         if (isNews && _isStored && _receiver is not null) SendAck(_receiver.Written); // An idle gateway says it seldom.
-        if (report.Progress is not { } progress) return false;
-        Progress = progress;
-        return true;
+        return report.Progress is not null;
     }
 
     /// <summary>Some progress is durable.</summary>
@@ -227,6 +227,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     public void SendAck(ulong position)
     {
         var ack = new OutputAck(Key, Life, position, Progress.Records, Progress.Refused, _error);
+        if (_domain.Has(Feature.OutputCounts)) ack = ack with { Counts = Progress.Counts };
         if (_stored.Sorted is { } cursor) ack = ack with { Position = _stored.Position, Consumed = position, Sorted = cursor };
         SendToAll(OutputFrames.Build(ack));
     }

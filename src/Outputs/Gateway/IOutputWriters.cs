@@ -19,7 +19,7 @@ public readonly record struct FeedProgress(ulong Position, ulong Consumed = 0, S
 
 /// <summary>What an output has written, as far as its next start must know it.</summary>
 /// <param name="Position">Everything up to this position is written.</param>
-/// <param name="Records">Records written since the output began.</param>
+/// <param name="Records">What the destination has accepted since the output began.</param>
 /// <param name="Refused">Records that the destination refused for good.</param>
 /// <param name="Retries">The last request of an operator to send refused records again that was carried out.</param>
 /// <param name="Mark">The mark of the destination, see <see cref="WriteResult.Mark"/>.</param>
@@ -30,6 +30,9 @@ public sealed record OutputProgress(ulong Position, ulong Records, ulong Refused
 
     /// <summary>Gets the destination to which the mark belongs, see <see cref="OutputDefinition.Destination"/>.</summary>
     public ulong Destination { get; init; }
+
+    /// <summary>Gets what is queued, and what was shortened and missed.</summary>
+    public OutputCounts Counts { get; init; }
 
     /// <summary>Gets the position at which the output was added. The cores name it, so it is not stored.</summary>
     public ulong Start { get; init; }

@@ -11,7 +11,7 @@ namespace Massif.Outputs.Gateway;
 internal sealed class OutputHealth
 {
     private readonly string _name;
-    private readonly Counters.Counter _records, _refused, _position, _stuck;
+    private readonly Counters.Counter _records, _refused, _position, _stuck, _shortened, _gaps;
     private readonly Counters _counters;
     private readonly Standstill _standstill = new();
     private Counters.Counter[] _forwarders = []; // By replica.
@@ -25,6 +25,8 @@ internal sealed class OutputHealth
         _refused = counters.Of($"massif_output_refused_records{{output=\"{name}\"}}");
         _position = counters.Of($"massif_output_position{{output=\"{name}\"}}");
         _stuck = counters.Of($"massif_output_stuck{{output=\"{name}\"}}");
+        _shortened = counters.Of($"massif_output_shortened_records_total{{output=\"{name}\"}}");
+        _gaps = counters.Of($"massif_output_gaps_total{{output=\"{name}\"}}");
         ChangeDomain(domain);
     }
 
@@ -46,11 +48,12 @@ internal sealed class OutputHealth
     /// <param name="progress">What is written.</param>
     /// <param name="forwarder">The replica that sends the next items; null if none is known.</param>
     /// <param name="waits">Whether something waits to be written.</param>
-    /// <param name="fails">Whether the writer fails. Held records and unsent notifications count as written.</param>
+    /// <param name="fails">Whether the writer fails. The position passes held records and unsent notifications.</param>
     /// <param name="reason">Why nothing is written, if the writer knows it.</param>
     public void Look(in ClockReading now, OutputProgress progress, ReplicaId? forwarder, bool waits, bool fails, string reason)
     {
         (_records.Value, _refused.Value, _position.Value) = ((long)progress.Records, (long)progress.Refused, (long)progress.Position);
+        (_shortened.Value, _gaps.Value) = (progress.Counts.Shortened, progress.Counts.Gaps);
         for (var i = 0; i < _forwarders.Length; i++) _forwarders[i].Value = forwarder?.Index == i ? 1 : 0;
         _standstill.Look(progress.Position, waits, fails, now.Now);
         var stands = TimeSpan.FromTicks(_standstill.Nanoseconds / TimeSpan.NanosecondsPerTick);

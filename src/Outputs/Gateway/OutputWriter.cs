@@ -39,6 +39,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     /// <param name="expiry">The clock by which items have waited too long.</param>
     /// <param name="logger">The log of the gateway.</param>
     /// <param name="report">Takes the progress and a trouble.</param>
+    /// <param name="maySend">See <see cref="DestinationContext.MaySend"/>; null for always.</param>
     public OutputWriter(
         Task after,
         DomainDescription domain,
@@ -49,7 +50,8 @@ internal sealed class OutputWriter : IAsyncDisposable
         TimeProvider time,
         ExpiryClockFile expiry,
         ILogger logger,
-        Func<OutputProgress?, string, ValueTask> report)
+        Func<OutputProgress?, string, ValueTask> report,
+        Func<bool>? maySend = null)
     {
         (_definition, _time, _expiry, _logger, _report) = (definition, time, expiry, logger, report);
         _makers = [new(domain, settings.Format), new(domain, settings.Format)];
@@ -57,7 +59,8 @@ internal sealed class OutputWriter : IAsyncDisposable
         var context = new DestinationContext(definition.Name, directory, time, logger)
         {
             IsResumed = progress.Through > progress.Start,
-            HasRecords = progress.Records > 0,
+            HasRecords = progress.Records > 0 || !progress.Mark.IsEmpty,
+            MaySend = maySend ?? (static () => true),
             Tenant = definition.Tenant.IsDefault ? null : definition.Tenant.Name,
             Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
                 ? new(tenant.OutputNetworks)
@@ -107,7 +110,7 @@ internal sealed class OutputWriter : IAsyncDisposable
                     position = Math.Max(position, Format(maker)); // What has come in the meantime.
                     AddLate(maker);
                     var reached = _sorter?.Progress ?? new(position);
-                    writing = Task.Run(() => _delivery.WriteAsync(maker.Block, reached)); // A destination may block its thread.
+                    writing = Task.Run(() => _delivery.WriteAsync(maker.Block, reached, maker.Gaps)); // It may block its thread.
                 }
             }
             finally
@@ -190,7 +193,8 @@ internal sealed class OutputWriter : IAsyncDisposable
         _late = default;
     }
 
-    private long Cutoff() => (_expiry.Cutoff(_time.GetUtcNow(), _definition.WaitMax) - DateTimeOffset.UnixEpoch).Ticks * 100;
+    private long? Cutoff() =>
+        _definition.WaitMax is { } wait ? (_expiry.Cutoff(_time.GetUtcNow(), wait) - DateTimeOffset.UnixEpoch).Ticks * 100 : null;
 
     private long Now() => (_time.GetUtcNow().UtcTicks - DateTimeOffset.UnixEpoch.Ticks) * 100;
 

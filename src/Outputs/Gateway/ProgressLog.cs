@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 using Massif.Storage;
 
 namespace Massif.Outputs.Gateway;
@@ -10,6 +11,9 @@ internal sealed class ProgressLog
     private const int FileBytes = 256 * 1024;
     private const byte Kind = 1, MarkKind = 2, SortedKind = 3; // That of a sorted output ends with its cursor.
     private const int HeadBytes = 4 + 8 + 8 + 8 + 8 + 4 + 4 + 8;
+
+    // The counts of an output are an entry of their own, which older releases pass over. Outputs have numbers from 1 on.
+    private const uint FirstEntryOfCounts = 0x6000_0000;
 
     private readonly RecordLog _log;
     private readonly SortedDictionary<uint, (ulong Life, OutputProgress Progress)> _outputs = [];
@@ -29,7 +33,8 @@ internal sealed class ProgressLog
     }
 
     /// <summary>Returns the last entry of an output; null if there is none.</summary>
-    public (ulong Life, OutputProgress Progress)? this[uint output] => _outputs.TryGetValue(output, out var known) ? known : null;
+    public (ulong Life, OutputProgress Progress)? this[uint output] =>
+        _outputs.TryGetValue(output, out var known) ? (known.Life, known.Progress with { Counts = CountsOf(output) }) : null;
 
     /// <summary>Returns the outputs that stand after a position.</summary>
     public uint[] After(ulong position) => [.. _outputs.Where(one => one.Value.Progress.Through > position).Select(one => one.Key)];
@@ -47,6 +52,8 @@ internal sealed class ProgressLog
     /// <summary>Appends where an output stands; it counts when the disk has synced.</summary>
     public void Append(uint output, ulong life, OutputProgress progress)
     {
+        if (progress.Counts != CountsOf(output) && progress.Counts is var (queued, shortened, gaps))
+            Append(FirstEntryOfCounts + output, queued, new(0, shortened, gaps, 0, default));
         _outputs[output] = (life, progress);
         if (_log.NeedsRoll || _log.NewestFile == 0)
         {
@@ -67,6 +74,11 @@ internal sealed class ProgressLog
         _unwritten.Clear();
         _log.Append(KindOf(progress), Write(output, life, progress));
     }
+
+    private OutputCounts CountsOf(uint output) =>
+        output < FirstEntryOfCounts && _outputs.TryGetValue(FirstEntryOfCounts + output, out var entry)
+            ? new((uint)entry.Life, (uint)entry.Progress.Records, (uint)entry.Progress.Refused)
+            : default;
 
     private static byte KindOf(OutputProgress progress) => progress.Sorted is null ? Kind : SortedKind;
 

@@ -30,6 +30,9 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
     /// <summary>Gets the length of their bytes.</summary>
     public int Bytes => _bytes.WrittenCount;
 
+    /// <summary>Gets how many of them report a gap.</summary>
+    public int Gaps { get; private set; }
+
     /// <summary>Adds the records of an item. Its position in the feed distinguishes equal changes of an incident.</summary>
     public void Add(in OutputItemHead head, ReadOnlyMemory<byte> payload, ulong position = 0)
     {
@@ -43,6 +46,7 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             case OutputItemKind.Alarm:
                 var alarm = Alarm.Read(payload.Span);
                 Add(new(Descriptions.IdOf(alarm)), head.Time, alarm, static (format, alarm, to) => format.Write(to, alarm));
+                Records[^1] = Records[^1] with { Quotes = [alarm.Id.ToString(), .. alarm.Events.Select(listed => listed.ToString())] };
                 break;
             case OutputItemKind.Decision:
                 var decision = PastDecision.FromJson(payload.Span);
@@ -80,12 +84,14 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
     {
         ArgumentNullException.ThrowIfNull(gap);
         Add(new(gap.Id), gap.Time, gap, static (format, gap, to) => format.Write(to, gap));
+        Gaps++;
     }
 
     /// <summary>Makes room for the next block; the bytes of earlier records are not valid any more.</summary>
     public void Clear()
     {
         Records.Clear();
+        Gaps = 0;
         _bytes.ResetWrittenCount();
     }
 

@@ -24,6 +24,7 @@ internal static class RejectionLine
             // A raw line need not be UTF-8, and must come back as it was.
             if (Utf8.IsValid(record.Bytes.Span)) json.WriteString("record", record.Bytes.Span);
             else json.WriteBase64String("record_base64", record.Bytes.Span);
+            if (record.Quotes is { } quotes) json.WriteString("quotes", string.Join(' ', quotes));
             json.WriteEndObject();
         }
 
@@ -41,7 +42,9 @@ internal static class RejectionLine
                 ? encoded.GetBytesFromBase64()
                 : Encoding.UTF8.GetBytes(root.GetProperty("record").GetString()!);
             var reason = root.TryGetProperty("reason", out var text) ? text.GetString() : null;
-            return (new(IdOf(root.GetProperty("id").GetString()!), root.GetProperty("time").GetInt64(), bytes), reason ?? "");
+            var quotes = root.TryGetProperty("quotes", out text) ? text.GetString()!.Split(' ') : null;
+            var record = new OutputRecord(IdOf(root.GetProperty("id").GetString()!), root.GetProperty("time").GetInt64(), bytes);
+            return (record with { Quotes = quotes }, reason ?? "");
         }
         catch (JsonException)
         {

@@ -42,6 +42,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         if (news == IncidentNews.IsMoreSevere) text.Append("Update: the severity of this incident has increased.\n");
         if (news == IncidentNews.GoesOn) text.Append("Update: this incident was closed, but the attack continues.\n");
         if (news == IncidentNews.HasSpread) text.Append("Update: this incident also involves ").Append(Listed(keys)).Append(".\n");
+        if (news == IncidentNews.HasOutage) text.Append("Update: this incident has a new outage.\n");
         text.Append('\n');
         var entities = incident.Entities.Where(KeyParts.IsEntity).ToLookup(entity => IsTarget(entity.Field));
         AddFields(text, "Who", entities[false]);
@@ -72,6 +73,7 @@ internal sealed class MessageMaker(string output, Uri? console)
 
         var subject = $"{severity}: {SafeText.Of(incident.Title)}";
         var mark = MarkOf(closedAt) + string.Join('\n', keys);
+        if (news == IncidentNews.HasOutage) mark += incident.Alarms.Where(one => BuiltInRule.IsOutage(one.Rule)).MaxBy(one => one.Last)!.Id;
         var message = Make(NotificationKind.Incident, incident.Severity, subject, text, [incident], MissingAlarms.None, mark);
         return message with { IsUpdate = news == IncidentNews.HasSpread };
     }
@@ -111,10 +113,16 @@ internal sealed class MessageMaker(string output, Uri? console)
     }
 
     /// <summary>Returns the message that withdraws predictions.</summary>
-    public Notification Withdrawal(IReadOnlyList<IncidentAlarm> alarms)
+    public Notification Withdrawal(IReadOnlyList<IncidentAlarm> alarms) => OfEnded(
+        NotificationKind.Withdrawal, $"WITHDRAWN: {Count(alarms.Count, "prediction")}", "These violations are no longer predicted", alarms);
+
+    /// <summary>Returns the message that outages have ended.</summary>
+    public Notification Recovery(IReadOnlyList<IncidentAlarm> alarms) =>
+        OfEnded(NotificationKind.Recovery, $"RESOLVED: {Count(alarms.Count, "outage")}", "These nodes and agents are back", alarms);
+
+    private Notification OfEnded(NotificationKind kind, string subject, string heading, IReadOnlyList<IncidentAlarm> alarms)
     {
-        var subject = $"WITHDRAWN: {Count(alarms.Count, "prediction")}";
-        var text = new StringBuilder($"{subject}\n\nThese violations are no longer predicted:\n");
+        var text = new StringBuilder($"{subject}\n\n{heading}:\n");
         foreach (var alarm in alarms.Take(ListedMax))
         {
             var key = Listed([.. alarm.Key.Select(SafeText.Of)]);
@@ -124,9 +132,7 @@ internal sealed class MessageMaker(string output, Uri? console)
 
         if (alarms.Count > ListedMax) text.Append(CultureInfo.InvariantCulture, $"  and {Number(alarms.Count - ListedMax)} more\n");
         var mark = string.Join(' ', alarms.Select(alarm => $"{alarm.Id}/{alarm.Last}"));
-        return Make(
-            NotificationKind.Withdrawal, AlarmSeverity.Low, subject, text, [.. Incidents.Join(alarms, Assets.None)], MissingAlarms.None,
-            mark);
+        return Make(kind, AlarmSeverity.Low, subject, text, [.. Incidents.Join(alarms, Assets.None)], MissingAlarms.None, mark);
     }
 
     /// <summary>Returns a message that only shows that messages arrive.</summary>

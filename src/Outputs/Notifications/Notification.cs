@@ -16,6 +16,9 @@ internal enum NotificationKind : byte
 
     /// <summary>Predictions that were announced and no longer hold.</summary>
     Withdrawal,
+
+    /// <summary>Nodes and agents whose outage has ended.</summary>
+    Recovery,
 }
 
 /// <summary>Why people are told of an incident.</summary>
@@ -32,6 +35,9 @@ internal enum IncidentNews : byte
 
     /// <summary>It has further keys.</summary>
     HasSpread,
+
+    /// <summary>They know it, and a node or an agent of it has failed since.</summary>
+    HasOutage,
 }
 
 /// <summary>A message for people and programs.</summary>

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Outputs.Erasures;
 
 namespace Massif.Outputs.Notifications;
 
@@ -40,6 +41,11 @@ internal sealed class Notifier
     /// <summary>Gets what the next run has to know.</summary>
     public NotifierState State => _state with { Alarms = [.. _alarms.Values.Select(known => known with { Target = known.Alarm.Target })] };
 
+    /// <summary>Gets about how many messages wait: one for each incident with news.</summary>
+    public int Queued => (_state.Missing == MissingAlarms.None ? 0 : 1) + _alarms.Values
+        .Where(known => known is { Due: not null, Told: null } or { UpdateDue: not null } or { RecoveryDue: not null } || known.IsWithdrawn)
+        .DistinctBy(known => known.Alarm.Incident ?? known.Alarm.Id).Count();
+
     private long HourEnd => _state.HourBegan + Hour;
 
     /// <summary>Takes a revision of an alarm.</summary>
@@ -64,6 +70,8 @@ internal sealed class Notifier
         }
 
         Add(AlarmOf(alarm), alarm.Edges, isFirst: alarm.Revision == 1, now);
+        if (_alarms.TryGetValue(alarm.Id.ToString(), out var known))
+            _alarms[known.Alarm.Id] = known with { Events = AlarmEvents.Add(known.Events, alarm) };
         return true;
     }
 
@@ -78,7 +86,7 @@ internal sealed class Notifier
         Incident = alarm.Incident?.ToString(),
     };
 
-    /// <summary>Follows a merge, split or automatic closing. A source that leaves a flood is announced with its next alarm.</summary>
+    /// <summary>Follows a change of an incident. A source that leaves a flood is announced with its next alarm.</summary>
     public void Add(IncidentChange change)
     {
         var (incident, other) = (change.Incident.ToString(), change.Other?.ToString());
@@ -92,6 +100,12 @@ internal sealed class Notifier
         {
             foreach (var known in _alarms.Values.Where(known => known.Alarm.Incident == incident && change.Time > known.ClosedAt).ToList())
                 _alarms[known.Alarm.Id] = known with { ClosedAt = change.Time, ClosedUntil = known.ClosedUntil ?? change.Time };
+        }
+
+        foreach (var id in change.Kind == IncidentChangeKind.Recovered ? change.Alarms.Select(id => id.ToString()) : [])
+        {
+            if (_alarms.TryGetValue(id, out var known) && change.Time > known.ClosedAt)
+                _alarms[id] = known with { ClosedAt = change.Time, ClosedUntil = change.Time, RecoveryDue = change.Time };
         }
 
         if (change.Kind != IncidentChangeKind.Split) return;
@@ -121,6 +135,7 @@ internal sealed class Notifier
         else if (_alarms.Count < AlarmsMax || MakeRoom(alarm, isFirst, now))
         {
             _alarms.Add(alarm.Id, new(alarm, now) { Edges = edges, Due = due, Arrived = now });
+            if (BuiltInRule.IsOutage(alarm.Rule)) DropRecoveryBefore(alarm);
         }
     }
 
@@ -152,6 +167,7 @@ internal sealed class Notifier
                 Arrived = known.Arrived - step,
                 Seen = known.Seen - step,
                 UpdateDue = known.UpdateDue - step,
+                RecoveryDue = known.RecoveryDue - step,
                 QuietUntil = known.QuietUntil - step,
             };
         }
@@ -166,6 +182,7 @@ internal sealed class Notifier
         var next = long.MaxValue;
         foreach (var known in _alarms.Values) next = Math.Min(next, known.Due ?? long.MaxValue);
         foreach (var known in _alarms.Values) next = Math.Min(next, known.UpdateDue ?? long.MaxValue);
+        foreach (var known in Recovered()) next = Math.Min(next, known.RecoveryDue!.Value);
         if (_state.Missing != MissingAlarms.None) next = Math.Min(next, _state.MissingDue);
         return next == long.MaxValue ? null : TimeSpan.FromTicks(Math.Clamp(next - now, 0, 60 * Second) / 100);
     }
@@ -173,12 +190,16 @@ internal sealed class Notifier
     /// <summary>Returns the message that is due; null if none is. It is due until <see cref="OnSent"/>.</summary>
     public Notification? Next(long now)
     {
-        if ((NextIncident(now) ?? NextUpdate(now) ?? NextWithdrawal(now)) is not { } message) return null;
+        if ((NextIncident(now) ?? NextUpdate(now) ?? NextWithdrawal(now) ?? NextRecovery(now)) is not { } message) return null;
         var open = _alarms.Values.Where(known => known is { ClosedUntil: null, IsWithdrawn: false })
             .SelectMany(known => new[] { known.Alarm.Id, known.Alarm.Incident }).ToHashSet();
         var ended = message.Incidents.Where(one => !open.Contains(one.Id) && !one.Alarms.Any(alarm => open.Contains(alarm.Id)));
         return message with { Ended = [.. ended.Select(one => one.Id)] };
     }
+
+    /// <summary>Returns the IDs of the alarms and events that a message quotes.</summary>
+    public List<string> QuotesOf(Notification message) =>
+        [.. message.Incidents.SelectMany(one => one.Alarms).SelectMany(alarm => (_alarms[alarm.Id].Events ?? []).Prepend(alarm.Id))];
 
     /// <summary>The message was sent.</summary>
     public void OnSent(Notification message, long now)
@@ -187,6 +208,8 @@ internal sealed class Notifier
         var quietUntil = now + (message.IsUpdate ? Hour : _settings.FloodWait.Ticks * 100);
         foreach (var alarm in message.Incidents.SelectMany(incident => incident.Alarms))
             _alarms[alarm.Id] = _alarms[alarm.Id] with { UpdateDue = null, QuietUntil = quietUntil };
+        foreach (var alarm in message.Kind == NotificationKind.Recovery ? message.Incidents.SelectMany(incident => incident.Alarms) : [])
+            _alarms[alarm.Id] = _alarms[alarm.Id] with { RecoveryDue = null };
         if (message.Kind == NotificationKind.Withdrawal)
             foreach (var alarm in message.Incidents.SelectMany(incident => incident.Alarms)) _alarms.Remove(alarm.Id);
         if (message.Missing != MissingAlarms.None) _state = _state with { Missing = MissingAlarms.None };
@@ -301,6 +324,30 @@ internal sealed class Notifier
         return null;
     }
 
+    /// <summary>Returns the outages whose end is to be announced. Their beginning is announced first.</summary>
+    private IEnumerable<KnownAlarm> Recovered() => _alarms.Values.Where(known => known is { RecoveryDue: not null, Due: null });
+
+    private Notification? NextRecovery(long now)
+    {
+        var recovered = Recovered().ToList();
+        if (!recovered.Exists(known => IsDue(known.RecoveryDue!.Value, now))) return null;
+        if (now >= HourEnd || Left(AlarmSeverity.Low) > 0) return _maker.Recovery([.. recovered.Select(known => known.Alarm)]);
+        foreach (var known in recovered) _alarms[known.Alarm.Id] = known with { RecoveryDue = HourEnd };
+        return null;
+    }
+
+    /// <summary>Nobody may read that a node is back after it has failed again.</summary>
+    private void DropRecoveryBefore(IncidentAlarm outage)
+    {
+        var earlier = _alarms.Values.Where(known => known.RecoveryDue is not null && known.Alarm.Rule == outage.Rule);
+        foreach (var known in earlier.Where(known => known.Alarm.Key.SequenceEqual(outage.Key)).ToList())
+            _alarms[known.Alarm.Id] = known with { RecoveryDue = null };
+    }
+
+    /// <summary>Each outage is news, whatever people know of its incident.</summary>
+    private bool HasNewOutage(Incident incident) =>
+        incident.Alarms.Any(alarm => BuiltInRule.IsOutage(alarm.Rule) && _alarms[alarm.Id].Told is null);
+
     /// <summary>Returns how many messages of a severity may still be sent in this hour.</summary>
     private int Left(AlarmSeverity severity) => _settings.PerHour - _state.Severities.Count(sent => sent >= severity);
 
@@ -317,7 +364,7 @@ internal sealed class Notifier
         foreach (var incident in JoinAlarms())
         {
             if (!incident.Alarms.Any(alarm => _alarms[alarm.Id].Due is { } time && IsDue(time, now))) continue;
-            if (ToldOf(incident) is { } told && told >= incident.Severity) Absorb(incident, told, now);
+            if (ToldOf(incident) is { } told && told >= incident.Severity && !HasNewOutage(incident)) Absorb(incident, told, now);
             else if (incident.Alarms.Min(HeldUntil) is var until && IsDue(until, now)) due.Add(incident);
             else foreach (var alarm in incident.Alarms) _alarms[alarm.Id] = _alarms[alarm.Id] with { Due = until };
         }
@@ -350,6 +397,7 @@ internal sealed class Notifier
 
     private IncidentNews NewsOf(Incident incident)
     {
+        if (HasNewOutage(incident) && incident.Alarms.Any(alarm => _alarms[alarm.Id].Told is not null)) return IncidentNews.HasOutage;
         if (ToldOf(incident) is not null) return IncidentNews.IsMoreSevere;
         var isOpen = incident.Alarms.Any(alarm => _alarms[alarm.Id].ClosedUntil is null);
         return isOpen && ClosedAt(incident) > 0 ? IncidentNews.GoesOn : IncidentNews.IsNew;

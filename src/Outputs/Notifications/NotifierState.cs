@@ -87,6 +87,14 @@ internal sealed record KnownAlarm(IncidentAlarm Alarm, long Seen)
     /// <summary>Gets whether it is a prediction whose withdrawal is still to be announced.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsWithdrawn { get; init; }
+
+    /// <summary>Gets when people are told that its outage has ended; null if they were, or it has not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long? RecoveryDue { get; init; }
+
+    /// <summary>Gets its <see cref="Erasures.AlarmEvents"/>; null if an older release has stored it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<string>? Events { get; init; }
 }
 
 /// <summary>Writes and reads the state as JSON.</summary>

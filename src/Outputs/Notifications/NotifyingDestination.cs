@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Events;
+using Massif.Outputs.Gateway;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -7,22 +7,27 @@ namespace Massif.Outputs.Notifications;
 
 /// <summary>Takes alarms, and tells people of their incidents. What it has taken and told stands in a file of the gateway.</summary>
 /// <remarks>
-/// An alarm counts as written when it is in that file. So alarms go on joining their incidents while no message can be sent, and the
+/// An alarm is acknowledged when it is in that file. So alarms go on joining their incidents while no message can be sent, and the
 /// message that follows later has all of them.
 /// </remarks>
 internal sealed partial class NotifyingDestination(
     NotificationSettings settings, string target, Func<ITransport> createTransport, DestinationContext context) : ITimedDestination
 {
+    /// <summary>The end of the name of its file.</summary>
+    public const string Suffix = "notified.json";
+
+    // Tells the next start that the file has existed, although no message may have been sent.
+    private static readonly WriteResult Stored = new([], new byte[] { 1 }) { Undecided = 0 };
     private static readonly TimeSpan PauseFirst = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PauseLongest = TimeSpan.FromMinutes(2);
 
     private readonly MessageMaker _maker = new(context.Output, settings.In(context.Tenant).Console);
-    private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.notified.json");
+    private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.{Suffix}");
     private readonly List<(OutputRecord Record, string Reason)> _remainders = []; // The gateway takes them after each turn.
     private Notifier? _notifier;
     private ITransport? _transport;
     private string? _error; // Why the last message could not be sent; null if it was.
-    private long _failedAt;
+    private long _failedAt, _delivered;
     private (DateTimeOffset Wall, long Timestamp) _clock = (context.Time.GetUtcNow(), context.Time.GetTimestamp());
     private TimeSpan _pause = PauseFirst;
     private TimeSpan _retryAfter; // What the other side asked for at the last failure.
@@ -62,7 +67,7 @@ internal sealed partial class NotifyingDestination(
         }
 
         if (ignored > 0) LogIgnored(context.Logger, context.Output, ignored);
-        if (ignored == records.Count && File.Exists(_path)) return WriteResult.Taken;
+        if (ignored == records.Count && File.Exists(_path)) return Stored;
         try
         {
             Try(Save);
@@ -73,7 +78,7 @@ internal sealed partial class NotifyingDestination(
             throw;
         }
 
-        return new(refused, default) { Undecided = 0 };
+        return Stored with { Refused = refused };
     }
 
     /// <inheritdoc />
@@ -85,10 +90,11 @@ internal sealed partial class NotifyingDestination(
             while (_notifier.Next(ReadClock()) is { } message)
             {
                 await SendAsync(message, cancel);
-                if (_transport?.Remainder is { } remainder) _remainders.Add(remainder);
+                _delivered++;
+                KeepRemainder(_notifier.QuotesOf(message));
                 _notifier.OnSent(message, ReadClock());
                 Try(Save);
-                LogSent(context.Logger, context.Output, message.Subject);
+                LogSent(context.Logger, context.Output, message.Kind, message.Id);
             }
 
             (_error, _pause) = (null, PauseFirst);
@@ -96,7 +102,7 @@ internal sealed partial class NotifyingDestination(
         catch (Exception failure) when (!cancel.IsCancellationRequested)
         {
             var isKnown = failure is DestinationException;
-            if (_error is null) LogFails(context.Logger, isKnown ? null : failure, context.Output, EventText.Printable(failure.Message));
+            if (_error is null) LogFails(context.Logger, isKnown ? null : failure, context.Output, WriterLog.CauseOf(failure));
             else _pause = _pause * 2 < PauseLongest ? _pause * 2 : PauseLongest;
             (_error, _failedAt) = (failure.Message, context.Time.GetTimestamp());
             _retryAfter = (failure as DestinationException)?.RetryAfter ?? default;
@@ -105,6 +111,10 @@ internal sealed partial class NotifyingDestination(
 
         return _error;
     }
+
+    /// <inheritdoc />
+    public (long Delivered, long Queued) TakeCounts(long queuedBefore) =>
+        (Interlocked.Exchange(ref _delivered, 0), _notifier?.Queued ?? queuedBefore);
 
     /// <inheritdoc />
     public void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store)
@@ -131,13 +141,19 @@ internal sealed partial class NotifyingDestination(
         try
         {
             var reason = await _transport.ResendAsync(record, cancel);
-            if (_transport.Remainder is { } remainder) _remainders.Add(remainder);
+            if (reason is null) _delivered++;
+            KeepRemainder(record.Quotes);
             return reason;
         }
         catch (DestinationException failure)
         {
             return failure.Message; // An address that stays wrong must not stop the output.
         }
+    }
+
+    private void KeepRemainder(IReadOnlyList<string>? quotes)
+    {
+        if (_transport?.Remainder is var (record, reason)) _remainders.Add((record with { Quotes = quotes }, reason));
     }
 
     private async Task SendAsync(Notification message, CancellationToken cancel)
@@ -155,7 +171,7 @@ internal sealed partial class NotifyingDestination(
 
         if (reason is null) return;
         if (message.Kind == NotificationKind.Test) throw new DestinationException($"{target} rejected the message: {reason}");
-        LogRefused(context.Logger, context.Output, EventText.Printable(reason));
+        LogRefused(context.Logger, context.Output, message.Id);
         if (await _transport.SendAsync(_maker.WithoutTexts(message) with { Original = message }, cancel) is { } again)
             throw new DestinationException($"{target} rejected the message: {again}");
     }
@@ -206,14 +222,14 @@ internal sealed partial class NotifyingDestination(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: sent \"{Subject}\"")]
-    private static partial void LogSent(ILogger logger, string output, string subject);
+    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: sent notification {Id} ({Kind})")]
+    private static partial void LogSent(ILogger logger, string output, NotificationKind kind, string id);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; retrying")]
     private static partial void LogFails(ILogger logger, Exception? failure, string output, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: notification rejected, resending without details: {Reason}")]
-    private static partial void LogRefused(ILogger logger, string output, string reason);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: notification {Id} was rejected, resending without details")]
+    private static partial void LogRefused(ILogger logger, string output, string id);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: not notifying about {Count} old or replayed alarms")]
     private static partial void LogIgnored(ILogger logger, string output, int count);

@@ -108,6 +108,8 @@ internal sealed partial class ReportSender(
             var rendered = await source.RenderAsync(report, end.Token);
             if (!rendered.IsComplete && !acceptsIncomplete)
                 return ReportPost.Of(report, ReportOutcome.Failed, $"waiting for a complete result: {string.Join(' ', rendered.Warnings)}");
+            if (findOutput(report)?.Run != output.Run)
+                return ReportPost.Of(report, ReportOutcome.Failed, "events were erased or its output changed while its queries ran");
             var delivery = await ReportMail.SendAsync(output, report, rendered, _deliveries.Find(report.Id), time, cancel);
             Remember(report, delivery);
             return delivery.Post;

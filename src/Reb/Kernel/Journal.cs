@@ -15,6 +15,12 @@ public sealed class Journal
     /// <summary>Most bytes that are appended but not durable before new payloads are refused: 64 MiB.</summary>
     public const long UnsyncedBytesMax = 64 * 1024 * 1024;
 
+    /// <summary>A value of <see cref="BacklogFrom"/> before all records.</summary>
+    public const long Beginning = long.MinValue / 2;
+
+    /// <summary>The backlog of outputs yields this many percent of the disk before new payloads would have to wait.</summary>
+    private const int BacklogMarginPercent = 10;
+
     /// <summary>
     /// Records that are still needed are copied forward before retention reaches their file. One snapshot can free this many files.
     /// </summary>
@@ -75,6 +81,14 @@ public sealed class Journal
 
     /// <summary>Gets or sets how many of the newest bytes the archive has not stored. A lowered limit does not delete them.</summary>
     public long UnarchivedBytes { get; set; }
+
+    /// <summary>
+    /// Gets or sets where the records begin that outputs need, on the scale of <see cref="AppendedBytes"/>; null if the limit is strict.
+    /// </summary>
+    public long? BacklogFrom { get; set; }
+
+    /// <summary>Gets whether the disk has room for a backlog beyond the limit.</summary>
+    public bool HasRoomForBacklog => _disk.FreeBytes > _disk.TotalBytes / 100 * (_stopAtFreePercent + BacklogMarginPercent);
 
     /// <summary>Gets or sets whether new payloads must wait, because they would displace those that the archive has no space for.</summary>
     public bool WaitsForArchive { get; set; }
@@ -342,7 +356,9 @@ public sealed class Journal
         if (totalBytes <= _limitBytes) return false;
 
         // Batches are not stored quite in the order of the feed, so one more file stays.
-        return UnarchivedBytes == 0 || all > _ceiling || totalBytes - oldest.OldestFileBytes - FileBytes >= UnarchivedBytes;
+        var rest = totalBytes - oldest.OldestFileBytes - FileBytes;
+        if (rest < AppendedBytes - BacklogFrom && HasRoomForBacklog) return false;
+        return UnarchivedBytes == 0 || all > _ceiling || rest >= UnarchivedBytes;
     }
 
     private static string NameOf(uint epoch) =>

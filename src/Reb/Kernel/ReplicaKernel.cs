@@ -50,6 +50,7 @@ public sealed class ReplicaKernel : IKernel
         {
             SharesState = _domain.Has(Feature.SparseCheckpoints),
         };
+        if (parts.BacklogDays is not null) Journal.BacklogFrom = Journal.Beginning;
         if (parts.HasArchive) Journal.UnarchivedBytes = long.MaxValue;
         Evidence = new(_domain, parts.Counters);
         Applications = new();

@@ -39,6 +39,9 @@ public sealed record ReplicaParts(
     /// <summary>Gets whether an archive reads the journal, and reports its progress in <see cref="Journal.UnarchivedBytes"/>.</summary>
     public bool HasArchive { get; init; }
 
+    /// <summary>Gets the node's own retention in days, for which the backlog of outputs may exceed the limit; null if it may not.</summary>
+    public int? BacklogDays { get; init; }
+
     /// <summary>Gets the stored descriptions, which edges fetch for their agents; null in a simulation.</summary>
     public DescriptionFiles? Descriptions { get; init; }
 }

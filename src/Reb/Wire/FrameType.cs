@@ -90,6 +90,12 @@ public enum FrameType : byte
     /// <summary>Recent digests of the replicated state, in a domain with wardens (W3).</summary>
     StateDigests = 49,
 
+    /// <summary>A gateway asks for the next redaction, and confirms earlier ones (F14). Requires feature level 5.</summary>
+    GatewayErasureQuery = 50,
+
+    /// <summary>The events and alarms of that redaction, or that there is none.</summary>
+    GatewayErasurePage = 51,
+
     /// <summary>A gateway has written an output up to a position (F5).</summary>
     OutputAck = 52,
 

@@ -12,6 +12,12 @@ public readonly record struct OutputKey(uint Number, uint Revision)
     public static OutputKey OfBroker(Domain.NodeIndex gateway) => new(0x8000_0000 + gateway.Value, 1);
 }
 
+/// <summary>Figures of an output, for people.</summary>
+/// <param name="Queued">Records, notifications or tickets that wait at the gateway, although their positions are acknowledged.</param>
+/// <param name="Shortened">Records that were shortened to fit the destination.</param>
+/// <param name="Gaps">Records that have reported a gap.</param>
+public readonly record struct OutputCounts(uint Queued, uint Shortened, uint Gaps);
+
 /// <summary>What a gateway says about an output (F5).</summary>
 /// <param name="Output">The output.</param>
 /// <param name="Life">Number of the gateway's state, which rises at each start; 0 while it asks where it stood.</param>
@@ -26,6 +32,9 @@ public sealed record OutputAck(OutputKey Output, ulong Life, ulong Position, ulo
 
     /// <summary>The position after which the gateway needs items. It is further on while events wait in a sorted output.</summary>
     public ulong Consumed { get => Math.Max(field, Position); init; }
+
+    /// <summary>Further figures. Any but the default require feature level 5.</summary>
+    public OutputCounts Counts { get; init; }
 }
 
 /// <summary>What a replica remembers of a gateway (F5).</summary>
@@ -69,6 +78,7 @@ public static class OutputFrames
     private const int ListHeadLength = 8 + 4 + 8 + 2;
     private const ushort HasTenant = 0x8000; // In the number of outputs, which the tenant then follows.
     private const uint IsSorted = 0x8000_0000; // In an acknowledgement's revision. The consumed position and a cursor precede the error.
+    private const uint HasCounts = 0x4000_0000; // Likewise. The counts come last before the error.
 
     /// <summary>Returns an acknowledgement.</summary>
     public static byte[] Build(OutputAck ack)
@@ -77,8 +87,10 @@ public static class OutputFrames
         var error = Encoding.UTF8.GetBytes(ack.Error).AsSpan();
         if (error.Length > MaxErrorBytes) error = error[..MaxErrorBytes];
         var sortedLength = ack.Sorted is null ? 0 : sizeof(ulong) + SortCursor.Length;
-        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + sortedLength + error.Length, out var writer);
-        Write(ref writer, ack.Sorted is null ? ack.Output : ack.Output with { Revision = ack.Output.Revision | IsSorted });
+        var countsLength = ack.Counts == default ? 0 : 3 * sizeof(uint);
+        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + sortedLength + countsLength + error.Length, out var writer);
+        var flags = (sortedLength == 0 ? 0 : IsSorted) | (countsLength == 0 ? 0 : HasCounts);
+        Write(ref writer, ack.Output with { Revision = ack.Output.Revision | flags });
         writer.UInt64(ack.Life);
         writer.UInt64(ack.Position);
         writer.UInt64(ack.Records);
@@ -87,6 +99,13 @@ public static class OutputFrames
         {
             writer.UInt64(ack.Consumed);
             writer.Bytes(cursor.ToBytes());
+        }
+
+        if (countsLength > 0)
+        {
+            writer.UInt32(ack.Counts.Queued);
+            writer.UInt32(ack.Counts.Shortened);
+            writer.UInt32(ack.Counts.Gaps);
         }
 
         writer.Bytes(error);
@@ -102,9 +121,15 @@ public static class OutputFrames
         var isSorted = (key.Revision & IsSorted) != 0;
         var consumed = isSorted ? reader.UInt64() : 0;
         var cursor = isSorted ? ReadCursor(ref reader) : null;
+        var counts = (key.Revision & HasCounts) == 0 ? default : new OutputCounts(reader.UInt32(), reader.UInt32(), reader.UInt32());
         if (!reader.Ok || reader.Rest.Length > MaxErrorBytes) return null;
-        key = key with { Revision = key.Revision & ~IsSorted };
-        return new(key, life, position, records, refused, Encoding.UTF8.GetString(reader.Rest)) { Consumed = consumed, Sorted = cursor };
+        key = key with { Revision = key.Revision & ~(IsSorted | HasCounts) };
+        return new(key, life, position, records, refused, Encoding.UTF8.GetString(reader.Rest))
+        {
+            Consumed = consumed,
+            Sorted = cursor,
+            Counts = counts,
+        };
     }
 
     /// <summary>Returns what a replica remembers.</summary>

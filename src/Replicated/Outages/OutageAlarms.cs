@@ -28,6 +28,9 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
     /// <summary>Gets the ledger that records the outages of nodes; null without <see cref="Feature.AuditReports"/>.</summary>
     internal AgreedLedger? Ledger { get; init; }
 
+    /// <summary>Gets what closes the alarms; null without <see cref="Feature.EndedOutages"/>.</summary>
+    internal OutageEnds? Ends { get; init; }
+
     /// <inheritdoc />
     public string Name => "outages";
 
@@ -58,6 +61,7 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
         _phases[node] = phase.Next;
         Ledger?.AddOutage(domain.Tenant.Name, domain.Nodes[node].Id, phase.Next.IsDown);
         if (!phase.IsDown) alarms.OnAlarm(Alarm.Of(BuiltInRule.NodeDown, domain.Nodes[node].Id, time));
+        else Ends?.End(BuiltInRule.NodeDown, domain.Nodes[node].Id, time);
     }
 
     /// <inheritdoc />
@@ -73,10 +77,14 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
         var index = 0;
         foreach (var one in events)
         {
-            if (IsAgentDown(one))
+            if (IsReport(one, EventActions.AgentDown))
             {
                 var agent = EventText.Printable(one.Text(EventField.Host));
                 alarms.OnAlarm(Alarm.Of(BuiltInRule.AgentDown, agent, _time, stream, header.Instance.Seq, index));
+            }
+            else if (IsReport(one, EventActions.AgentBack))
+            {
+                Ends?.End(BuiltInRule.AgentDown, EventText.Printable(one.Text(EventField.Host)), _time);
             }
 
             index++;
@@ -105,13 +113,14 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
         if (!state.IsEmpty && (state.Length < sizeof(long) || (state.Length - sizeof(long)) % EntryLength != 0))
             throw new FormatException("The state of node outages is truncated.");
         _phases.Clear();
+        Ends?.Reset();
         _time = state.IsEmpty ? 0 : BinaryPrimitives.ReadInt64LittleEndian(state);
         for (state = state[Math.Min(state.Length, sizeof(long))..]; !state.IsEmpty; state = state[EntryLength..])
             _phases[BinaryPrimitives.ReadUInt16LittleEndian(state)] = new(BinaryPrimitives.ReadUInt32LittleEndian(state[sizeof(ushort)..]));
     }
 
-    private static bool IsAgentDown(in EventView one) => one.Parser == EventParser.Internal
-        && one.Dataset.SequenceEqual(Datasets.Massif.Utf8) && one.Action.SequenceEqual(EventActions.AgentDown.Utf8);
+    private static bool IsReport(in EventView one, EventWord action) => one.Parser == EventParser.Internal
+        && one.Dataset.SequenceEqual(Datasets.Massif.Utf8) && one.Action.SequenceEqual(action.Utf8);
 
     private bool IsMember(ulong node) => node < (ulong)domain.Nodes.Count && domain.Nodes[(int)node].Role != NodeRole.Retired;
 }

@@ -1,5 +1,7 @@
 using Massif.Domain;
+using Massif.Replicated.Alarms;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Feeds;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Modules;
 
@@ -7,12 +9,15 @@ namespace Massif.Replicated.Outages;
 
 internal static class ReplicatedOutages
 {
-    public static StateModule Create(ModuleSet state)
+    public static StateModule Create(ModuleSet state, AgreedFeed feed)
     {
         var outages = new OutageAlarms(state.Domain, state.Get<Correlation>())
         {
             Unpacker = state.Unpacker,
             Ledger = state.Domain.Has(Feature.AuditReports) ? state.Get<AgreedLedger>() : null,
+            Ends = state.Domain.Has(Feature.EndedOutages)
+                ? new(state.Get<AlarmTriage>(), change => feed.Add(change, state.Domain.Tenant))
+                : null,
         };
         return new(Feature.Outages, [outages], [], [new("outages of nodes", 128L * state.Domain.Nodes.Count)]);
     }

@@ -112,6 +112,9 @@ internal sealed record RunPlan
 
     public required long JournalLimit { get; init; }
 
+    /// <summary>Whether nobody has set that limit, so that the backlog of outputs may exceed it.</summary>
+    public bool KeepsBacklog { get; init; }
+
     public required int BatchDelay { get; init; }
 
     /// <summary>Half of them, rounded down, is t.</summary>

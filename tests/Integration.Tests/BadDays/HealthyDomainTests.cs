@@ -14,7 +14,7 @@ public sealed class HealthyDomainTests
         await using var domain = new LiveDomain(options => options with { Relays = 0, Edges = 2 }, made =>
         {
             foreach (var core in new[] { "core1", "core2", "core3", "core4" })
-                made.Edit(core, "journal_limit_mib: 10240", "journal_limit_mib: 16"); // So a segment has 2 MiB.
+                made.Edit(core, "# journal_limit_mib: 10240", "journal_limit_mib: 16"); // So a segment has 2 MiB.
         });
         string[] all = [.. domain.Cores, "edge1", "edge2"];
         await domain.StartHereAsync(all);

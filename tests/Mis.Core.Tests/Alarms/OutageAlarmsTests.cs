@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
@@ -55,6 +56,34 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
         Assert.Equal(expected, outages.Select(leaf => string.Join(' ', leaf.Fields)));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level4)]
+    [InlineData(FeatureLevels.Level5, IncidentChangeKind.Recovered, IncidentChangeKind.Closed)]
+    public void The_return_of_a_node_closes_its_alarm_and_not_the_next_one(int level, params IncidentChangeKind[] expected)
+    {
+        var core = new TestState(_test.At(level));
+        for (uint changes = 0; changes < 3; changes++)
+        {
+            var restarted = new TestState(_test.At(level));
+            restarted.Restore(core.Snapshot());
+            InCut(core = restarted, outages => outages.Confirm(new NodePhase(changes).EndedBy(Edge), _time));
+            if (changes == 1) Assert.Equal(expected, core.Feed.Incidents.Select(change => change.Kind));
+        }
+
+        Assert.Equal([expected.Length > 0, false], AreClosed(core));
+    }
+
+    [Fact]
+    public void The_return_of_an_agent_closes_only_its_own_alarm_and_only_once()
+    {
+        var core = new TestState(_test.At(FeatureLevels.Level5));
+        (string, EventParser)[] agents = [("web-1", EventParser.Internal), ("web-2", EventParser.Internal)];
+        InCut(core, outages => Report(outages, EventActions.AgentDown, agents));
+        InCut(core, outages => Report(outages, EventActions.AgentBack, ("web-1", EventParser.Input), agents[1], agents[1]));
+        Assert.Equal([false, true], AreClosed(core));
+        Assert.Single(core.Feed.Incidents, change => change.Kind == IncidentChangeKind.Recovered);
+    }
+
     [Fact]
     public void A_removed_or_unknown_node_raises_nothing_and_is_forgotten()
     {
@@ -73,7 +102,9 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
     {
         _outages.BeginCut(_time);
         Restore(_test.Domain); // In the middle of the cut.
-        Report(("web-1", EventParser.Input), ("web-2", EventParser.Internal), (new string('\u00e4', 300), EventParser.Internal));
+        Report(
+            _outages, EventActions.AgentDown,
+            ("web-1", EventParser.Input), ("web-2", EventParser.Internal), (new string('\u00e4', 300), EventParser.Internal));
         Assert.Equal(["web-2", new string('\u00e4', 127)], _raised.Select(alarm => alarm.Key.Single().Value));
         Assert.Equal(("massif-agent-down", _time), (_raised[0].RuleId, _raised[0].Last));
         Assert.Equal(new("edge1", 7, 1, 1), _raised[0].Events.Single());
@@ -83,6 +114,17 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
     void ICorrelationOutput.OnAlarm(Alarm alarm) => _raised.Add(Alarm.Read(alarm.ToBytes(isDescribed: true)));
 
     public void Dispose() => _test.Dispose();
+
+    private static IEnumerable<bool> AreClosed(TestState core) => core.State.Correlation.Store.After(0, 100).Alarms
+        .DistinctBy(alarm => alarm.Id).Select(alarm => core.State.Triage.Find($"{alarm.Id}")?.State == AlarmState.Closed);
+
+    private void InCut(TestState core, Action<OutageAlarms> act)
+    {
+        _time += 100_000_000_000;
+        foreach (var application in core.State.Applications) application.BeginCut(_time);
+        act(core.State.Get<OutageAlarms>());
+        foreach (var application in core.State.Applications) application.EndCut();
+    }
 
     private void Cut(CoreStatement statement)
     {
@@ -98,19 +140,19 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
         _outages.Restore(state.WrittenSpan);
     }
 
-    private void Report(params (string Agent, EventParser Parser)[] events)
+    private static void Report(OutageAlarms outages, EventWord action, params (string Agent, EventParser Parser)[] events)
     {
         var (builder, draft) = (new BatchBuilder(), new EventDraft());
         foreach (var (agent, parser) in events)
         {
             draft.Reset("a report"u8.ToArray());
-            (draft.TimeObserved, draft.Dataset, draft.Action, draft.Parser) = (1, Datasets.Massif, EventActions.AgentDown, parser);
+            (draft.TimeObserved, draft.Dataset, draft.Action, draft.Parser) = (1, Datasets.Massif, action, parser);
             draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent));
             Assert.True(builder.TryAdd(draft));
         }
 
         var payload = builder.Build();
         var instance = new InstanceId(1, new(Edge, StreamClass.Bulk), 7, 1);
-        _outages.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
+        outages.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
     }
 }

@@ -8,6 +8,16 @@ namespace Massif.Outputs.Tests.Destinations;
 public sealed class PlainFileTests() : FileDestinationTests(packs: false)
 {
     [Fact]
+    public async Task No_rotated_file_is_deleted_unless_somebody_says_so()
+    {
+        var read = FileDestinationOptions.Read(Configuration.YamlDocument.Parse("to", $"path: {Path}", new())!);
+        await using var destination = new FileDestination(read with { RotateMebibytes = 0 }); // Every block begins a new file.
+        await destination.OpenAsync(default, default);
+        for (var i = 0; i < 20; i++) await destination.WriteAsync(Block($"{i}"), default);
+        Assert.Equal(20, Directory.GetFiles(System.IO.Path.GetDirectoryName(Path)!).SelectMany(Messages).Count());
+    }
+
+    [Fact]
     public async Task A_link_in_place_of_the_file_is_not_followed()
     {
         var own = $"{Directory.CreateDirectory(System.IO.Path.GetDirectoryName(Path)!).FullName}/key.pem";

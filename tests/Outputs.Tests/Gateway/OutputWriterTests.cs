@@ -72,16 +72,23 @@ public sealed class OutputWriterTests : IDisposable
         writer.Write(Events(24, "old", age: TimeSpan.FromMinutes(2)));
         writer.Write(Events(25, "new"));
         begin.SetResult();
-        while (Written().Position < 25)
-        {
-            // The writer takes what is there.
-        }
+        var progress = Written();
+        while (progress.Position < 25) progress = Written();
 
+        Assert.Equal(2u, progress.Counts.Gaps);
         var lines = await File.ReadAllLinesAsync(Path);
         Assert.Equal(3, lines.Length);
         Assert.Contains("gap/11/20", lines[0], StringComparison.Ordinal);
         Assert.Contains("gap/21/24", lines[1], StringComparison.Ordinal);
         Assert.Contains("new", lines[2], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task No_record_is_too_old_unless_somebody_says_so()
+    {
+        await using var writer = Start("");
+        writer.Write(Events(1, "old", age: TimeSpan.FromDays(300)));
+        Assert.Equal(0u, Written().Counts.Gaps);
     }
 
     [Fact]

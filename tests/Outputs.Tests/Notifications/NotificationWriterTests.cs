@@ -18,6 +18,8 @@ public sealed class NotificationWriterTests : IDisposable
     private readonly string _folder = Scratch.CreateDirectory("massif-night-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
     private readonly ConcurrentQueue<string> _errors = new();
+    private volatile OutputProgress _progress = OutputProgress.Behind(0);
+    private volatile bool _maySend = true;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -30,14 +32,20 @@ public sealed class NotificationWriterTests : IDisposable
         {
             writer.Write(Alarm(1));
             await PassUntilAsync(() => _errors.Any(error => error.Contains("is overloaded", StringComparison.Ordinal)));
+            Assert.Equal((0UL, 1u), (_progress.Records, _progress.Counts.Queued));
         }
 
         Volatile.Write(ref answer, 200);
         var failed = tool.Requests.Count;
+        _maySend = false;
         await using (Start(tool.Url))
         {
+            await PassUntilAsync(() => _errors.Any(error => error.Contains("erasures", StringComparison.Ordinal)));
+            Assert.Equal(failed, tool.Requests.Count);
+            _maySend = true;
             await PassUntilAsync(() => tool.Requests.Count > failed);
             await PassUntilAsync(() => _errors.LastOrDefault() is "");
+            Assert.Equal((1UL, 0u), (_progress.Records, _progress.Counts.Queued));
         }
 
         var message = JsonElement.Parse(tool.Requests.Last().Body);
@@ -69,11 +77,13 @@ public sealed class NotificationWriterTests : IDisposable
         var definition = outputs!.Outputs[0];
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (_, error) =>
+            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (progress, error) =>
             {
+                _progress = progress ?? _progress;
                 _errors.Enqueue(error);
                 return ValueTask.CompletedTask;
-            });
+            },
+            () => _maySend);
     }
 
     private WriterItem Alarm(ulong position)

@@ -29,7 +29,7 @@ public sealed class ReportSenderTests : IAsyncLifetime, IReportSource
     private readonly Counters _counters = new();
     private readonly List<ReportPost> _posts = [];
     private MailServer _server = null!;
-    private int _port;
+    private int _port, _run;
     private bool _isComplete = true;
 
     public async Task InitializeAsync() => _port = (_server = await MailServer.StartAsync()).Port;
@@ -140,6 +140,16 @@ public sealed class ReportSenderTests : IAsyncLifetime, IReportSource
     }
 
     [Fact]
+    public async Task A_report_that_was_rendered_during_an_erasure_is_not_sent()
+    {
+        var sending = Start().SendAsync(this, [Due with { Tenant = SlowTenant }], default);
+        _run++;
+        _slowQuery.SetResult();
+        await sending;
+        Assert.Equal((ReportOutcome.Failed, 0), (Assert.Single(_posts).Outcome, _server.Mails.Count));
+    }
+
+    [Fact]
     public async Task A_csv_attachment_begins_with_a_byte_order_mark()
     {
         await Start().SendAsync(this, [Due], default);
@@ -162,7 +172,8 @@ public sealed class ReportSenderTests : IAsyncLifetime, IReportSource
         return Task.FromResult<Rejection?>(null);
     }
 
-    private ReportSender Start() => new(_directory, _ => new(Options(), null), _counters, _time, NullLogger.Instance);
+    private ReportSender Start() =>
+        new(_directory, _ => new(Options(), null) { Run = _run }, _counters, _time, NullLogger.Instance);
 
     private MailOptions Options() =>
         new(new(), ["soc@example.org"]) { Server = OwnAddress.Value.ToString(), Port = _port, Sender = "massif@example.org" };

@@ -108,6 +108,8 @@ internal sealed class TicketRig : IAsyncDisposable
         return Record(OutputItemKind.Decision, decision.ToJson());
     }
 
+    public (long Delivered, long Queued) TakeCounts() => _destination!.TakeCounts(0);
+
     /// <summary>Returns what the output has given up since the last call.</summary>
     public List<(OutputRecord Record, string Reason)> TakeRejected()
     {

@@ -128,7 +128,7 @@ internal sealed class FileDestination(FileDestinationOptions options) : IDestina
     {
         _file!.Dispose();
         File.Move(options.Path, Numbered(_number), overwrite: true);
-        File.Delete(Numbered(_number - Math.Max(1, options.Keep)));
+        if (options.Keep is { } keep) File.Delete(Numbered(_number - Math.Max(1, keep)));
         (_number, _length) = (_number + 1, 0);
         _file = Create();
         DirectoryEntries.Sync(Folder);

@@ -9,8 +9,8 @@ public sealed record FileDestinationOptions(string Path) : DestinationOptions
     /// <summary>Gets the size in MiB at which a new file begins.</summary>
     public int RotateMebibytes { get; init; } = 1024;
 
-    /// <summary>Gets how many full files are kept beside the present one.</summary>
-    public int Keep { get; init; } = 10;
+    /// <summary>Gets how many full files are kept beside the present one; null for all.</summary>
+    public int? Keep { get; init; }
 
     /// <summary>Gets whether the records are packed with Zstandard.</summary>
     public bool Packs { get; init; }
@@ -29,7 +29,7 @@ public sealed record FileDestinationOptions(string Path) : DestinationOptions
         return new(path ?? "")
         {
             RotateMebibytes = (int)map.Integer("rotate_mib", 1, 1024 * 1024, 1024),
-            Keep = (int)map.Integer("keep", 0, 10_000, 10),
+            Keep = map.Integer("keep", 0, 10_000, -1) is >= 0 and var keep ? (int)keep : null,
             Packs = map.Enum<FileCompression>("compress", FileCompression.None) == FileCompression.Zstd,
         };
     }

@@ -5,7 +5,7 @@ namespace Massif.Outputs.Destinations.S3;
 
 /// <summary>Collects records in a spool, and uploads them as one object per day when they reach the size or age limit.</summary>
 /// <remarks>
-/// A record counts as written once it is in the spool, because the cores send only a small window beyond what is acknowledged. While an
+/// A record is acknowledged once it is in the spool, because the cores send only a small window beyond what is acknowledged. While an
 /// upload fails, no records are accepted, so the backlog stays at the cores and the spool never exceeds the size limit.
 /// </remarks>
 internal sealed class S3Destination(S3DestinationOptions options, DestinationContext context) : ITimedDestination
@@ -25,6 +25,7 @@ internal sealed class S3Destination(S3DestinationOptions options, DestinationCon
     private readonly S3Bucket _bucket = new(options);
     private readonly S3Object _object = new(options, context.Output);
     private S3Spool? _spool; // Opened on first use, and again after an I/O error.
+    private long _added; // Records since the counts were last taken.
     private bool _hasFailed;
     private string? _damagedCopy; // Reported until an operator removes the file.
 
@@ -51,7 +52,9 @@ internal sealed class S3Destination(S3DestinationOptions options, DestinationCon
             foreach (var entry in entries)
             {
                 if (IsFull(spool)) await FlushAsync(spool, cancel);
+                var before = spool.Records;
                 spool.Add(entry);
+                _added += spool.Records - before;
             }
 
             spool.Sync();
@@ -76,13 +79,22 @@ internal sealed class S3Destination(S3DestinationOptions options, DestinationCon
         }
     }
 
+    /// <inheritdoc />
+    /// <remarks>What has left the spool was uploaded, perhaps by an earlier instance as it closed.</remarks>
+    public (long Delivered, long Queued) TakeCounts(long queuedBefore)
+    {
+        var taken = queuedBefore + _added;
+        _added = 0;
+        return _spool is null ? (0, taken) : (Math.Max(0, taken - _spool.Records), _spool.Records);
+    }
+
     /// <summary>Tries briefly to upload what waits, because the output may have been paused or removed.</summary>
     public async ValueTask DisposeAsync()
     {
         using var limit = new CancellationTokenSource(CloseTimeout);
         try
         {
-            if (_spool is { Bytes: > 0 }) await WithSpoolAsync(spool => FlushAsync(spool, limit.Token));
+            if (_spool is { Bytes: > 0 } && context.MaySend()) await WithSpoolAsync(spool => FlushAsync(spool, limit.Token));
         }
         catch (Exception failure) when (failure is DestinationException || limit.IsCancellationRequested)
         {

@@ -15,12 +15,12 @@ internal sealed class S3Spool : IDisposable
     private const int IdBytes = 16;
 
     private readonly string _directory;
-    private readonly string _name;
+    private readonly string _output, _name;
     private readonly UInt128 _target;
     private readonly Queue<UInt128> _order = new();
     private readonly Dictionary<UInt128, UInt128> _recent = []; // The last ID of each batch, by what its IDs have in common.
     private int _uploadedDays;
-    private FileStream? _open;
+    private FileStream? _open, _ids;
 
     /// <summary>Reads what an earlier run has left.</summary>
     /// <param name="directory">The directory of the files.</param>
@@ -28,7 +28,7 @@ internal sealed class S3Spool : IDisposable
     /// <param name="target">Identifies where the objects go. What was uploaded elsewhere does not count as a repetition.</param>
     public S3Spool(string directory, string output, string target)
     {
-        (_directory, _name, _target) = (directory, $"{output}.s3", SpoolEntry.HashOf(target));
+        (_directory, _output, _name, _target) = (directory, output, $"{output}.s3", SpoolEntry.HashOf(target));
         Directory.CreateDirectory(directory);
         var ids = File.Exists(RecentPath) ? File.ReadAllBytes(RecentPath) : [];
         if (ids.Length >= IdBytes && BinaryPrimitives.ReadUInt128LittleEndian(ids) == _target)
@@ -66,6 +66,9 @@ internal sealed class S3Spool : IDisposable
     /// <summary>Gets the size of the waiting records.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>Gets their number.</summary>
+    public long Records { get; private set; }
+
     /// <summary>Gets when the first waiting record arrived; null if none waits.</summary>
     public DateTimeOffset? Since { get; private set; }
 
@@ -75,23 +78,33 @@ internal sealed class S3Spool : IDisposable
 
     private string RecentPath => Path.Combine(_directory, $"{_name}.recent");
 
+    private string IdsPath => Path.Combine(_directory, $"{_output}.{SpoolIds.Suffix}");
+
     /// <summary>Appends an entry unless it is a repetition. It is durable after <see cref="Sync"/>.</summary>
     public void Add(in SpoolEntry entry)
     {
         if (_recent.TryGetValue(entry.Id >> SpoolEntry.PartBits, out var last) && entry.Id <= last) return;
-        if (_open is null)
+        if (_open is null || _ids is null)
         {
+            _ids = Open(IdsPath, FileMode.OpenOrCreate);
+            _ids.Seek(0, SeekOrigin.End);
             _open = Open(OpenPath, FileMode.OpenOrCreate);
             _open.Seek(0, SeekOrigin.End);
             DirectoryEntries.Sync(_directory);
         }
 
+        _ids.Write(SpoolIds.LineOf(entry));
+        _ids.Flush(); // Before the entry, which a crash of the process can leave in the file.
         entry.WriteTo(_open);
         Count(entry);
     }
 
     /// <summary>Makes the appended entries durable.</summary>
-    public void Sync() => _open?.Sync();
+    public void Sync()
+    {
+        _ids?.Sync();
+        _open?.Sync();
+    }
 
     /// <summary>Fixes the contents of the next objects, and returns the entries of each: one object per day.</summary>
     /// <remarks>Moving past an object marks it as uploaded, so that a retry continues with the one that failed.</remarks>
@@ -122,8 +135,9 @@ internal sealed class S3Spool : IDisposable
             }
         });
         File.Delete(SealedPath);
+        File.Delete(IdsPath);
         DirectoryEntries.Sync(_directory);
-        (IsSealed, Bytes, Since, _uploadedDays) = (false, 0, null, 0);
+        (IsSealed, Bytes, Records, Since, _uploadedDays) = (false, 0, 0, null, 0);
     }
 
     /// <inheritdoc />
@@ -131,14 +145,14 @@ internal sealed class S3Spool : IDisposable
     {
         try
         {
-            _open?.Dispose();
+            using (_ids) _open?.Dispose();
         }
         catch (IOException)
         {
             // Only entries that were never synced are lost, and the gateway delivers those again.
         }
 
-        _open = null;
+        (_open, _ids) = (null, null);
     }
 
     private static FileStream Open(string path, FileMode mode, FileOptions options = FileOptions.None)
@@ -175,6 +189,7 @@ internal sealed class S3Spool : IDisposable
     private void Count(in SpoolEntry entry)
     {
         Bytes += entry.Lines.Length;
+        Records += entry.Lines.Span.Count((byte)'\n');
         Since ??= entry.Arrived;
         Remember(entry.Id);
     }

@@ -17,6 +17,9 @@ internal readonly record struct SpoolEntry(UInt128 Id, long Time, DateTimeOffset
     /// <summary>The low bits of an ID. In a batch with several days they number its entries, and the other bits are equal.</summary>
     public const int PartBits = 32;
 
+    /// <summary>Gets the records of an entry that is not stored yet.</summary>
+    public IEnumerable<OutputRecord> Records { get; private init; } = [];
+
     /// <summary>Returns the number of a time's day in UTC.</summary>
     public static long DayOf(long time) => (DateTime.UnixEpoch.Ticks + (time / 100)) / TimeSpan.TicksPerDay;
 
@@ -33,13 +36,13 @@ internal readonly record struct SpoolEntry(UInt128 Id, long Time, DateTimeOffset
             var records = Enumerable.Range(first, next - first).Select(index => block[index]);
             if (records.All(record => DayOf(record.Time) == day))
             {
-                yield return new(id, block[first].Time, now, block.Lines.Slice(at, length));
+                yield return new(id, block[first].Time, now, block.Lines.Slice(at, length)) { Records = records };
             }
             else
             {
                 id = id >> PartBits << PartBits;
                 foreach (var part in records.GroupBy(record => DayOf(record.Time)))
-                    yield return new(id++, part.First().Time, now, RecordBlock.Of([.. part]).Lines);
+                    yield return new(id++, part.First().Time, now, RecordBlock.Of([.. part]).Lines) { Records = part };
             }
 
             (first, at) = (next, at + length);

@@ -1,37 +1,80 @@
+using System.Text;
+using Massif.Outputs.Formats;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Destinations.Syslog;
 
-/// <summary>Cuts messages that are longer than what the receiver takes as one.</summary>
+/// <summary>Shortens messages that are longer than what the receiver takes as one, and rejects those that this would break.</summary>
 /// <remarks>
 /// A receiver that divides a long message takes its end for a message of its own. So a sender could write one there in the name of any
 /// host. Not thread-safe.
 /// </remarks>
-/// <param name="max">The longest message in bytes.</param>
+/// <param name="options">The settings.</param>
 /// <param name="context">The log of the output.</param>
-internal sealed partial class MessageLimit(int max, DestinationContext context)
+internal sealed partial class MessageLimit(SyslogDestinationOptions options, DestinationContext context)
 {
-    private byte[] _short = [];
+    /// <summary>What ends a text that was cut.</summary>
+    public const string CutMark = " [cut]";
+
     private bool _isTold;
 
-    /// <summary>Gets what ends a message that was cut.</summary>
-    public static ReadOnlySpan<byte> CutMark => " [cut]"u8;
+    private int Max => options.MessageBytesMax;
 
-    /// <summary>Returns the message, or its beginning, which is valid until the next call.</summary>
-    public ReadOnlyMemory<byte> Apply(ReadOnlyMemory<byte> message)
+    /// <summary>Returns the records to send, and the result once they are sent.</summary>
+    public (IReadOnlyList<OutputRecord> Fitting, WriteResult Result) Apply(IReadOnlyList<OutputRecord> records)
     {
-        if (message.Length <= max) return message;
-        if (!_isTold) LogCut(context.Logger, context.Output, message.Length, max);
-        _isTold = true;
+        if (records.All(record => record.Bytes.Length <= Max)) return (records, WriteResult.Taken);
+        var (fitting, refused, shortened) = (new List<OutputRecord>(), new List<RefusedRecord>(), 0);
+        foreach (var (index, record) in records.Index())
+        {
+            if (record.Bytes.Length <= Max)
+            {
+                fitting.Add(record);
+            }
+            else if (Shorten(record.Bytes.Span) is { } bytes)
+            {
+                fitting.Add(record with { Bytes = bytes });
+                shortened++;
+            }
+            else
+            {
+                refused.Add(new(index, $"its {record.Bytes.Length} bytes cannot be shortened to max_message_bytes"));
+            }
+        }
 
-        var length = max - CutMark.Length;
-        while (length > 0 && (message.Span[length] & 0xC0) == 0x80) length--; // Not inside a character of UTF-8.
-        if (_short.Length == 0) _short = new byte[max];
-        message.Span[..length].CopyTo(_short);
-        CutMark.CopyTo(_short.AsSpan(length));
-        return _short.AsMemory(0, length + CutMark.Length);
+        if (!_isTold) LogTooLong(context.Logger, context.Output, Max);
+        _isTold = true;
+        return (fitting, new(refused, default) { Undecided = 0, Shortened = shortened });
     }
 
-    [LoggerMessage(LogLevel.Warning, "output {Output}: truncated a record of {Length} bytes to the limit of {Max}; more may follow")]
-    private static partial void LogCut(ILogger logger, string output, int length, int max);
+    private byte[]? Shorten(ReadOnlySpan<byte> message)
+    {
+        var start = SyslogFormat.LengthOfHeader(options.Header, message);
+        if (start > 0 || options.Header == SyslogHeader.None)
+        {
+            var body = message[start..];
+            if (JsonShortener.Parse(body) is { } json) return json.Fit(Max - start) is { } fit ? [.. message[..start], .. fit] : null;
+        }
+
+        return options.Cutting switch
+        {
+            SyslogCutting.Anywhere => Cut(message),
+            SyslogCutting.InLastValue when Cut(message) is var cut && HasLastKey(cut) => cut,
+            _ => null,
+        };
+    }
+
+    // CEF escapes = in its values, and LEEF its delimiter. In both, the message is the last pair.
+    private static bool HasLastKey(ReadOnlySpan<byte> cut) =>
+        cut.IndexOf("\tmsg="u8) >= 0 || (cut.IndexOf("CEF:0|"u8) >= 0 && cut.IndexOf(" msg="u8) >= 0);
+
+    private byte[] Cut(ReadOnlySpan<byte> message)
+    {
+        var length = Max - CutMark.Length;
+        while (length > 0 && (message[length] & 0xC0) == 0x80) length--; // Not inside a character of UTF-8.
+        return [.. message[..length].TrimEnd((byte)'\\'), .. Encoding.ASCII.GetBytes(CutMark)]; // Nor inside an escape sequence.
+    }
+
+    [LoggerMessage(LogLevel.Warning, "output {Output}: records above {Max} bytes are shortened or rejected; see: massif output ls")]
+    private static partial void LogTooLong(ILogger logger, string output, int max);
 }

@@ -14,7 +14,7 @@ internal sealed class SyslogDestination(SyslogDestinationOptions options, Destin
     private const int ChunkBytes = 64 * 1024;
 
     private readonly ArrayBufferWriter<byte> _chunk = new(ChunkBytes);
-    private readonly MessageLimit _limit = new(options.MessageBytesMax, context);
+    private readonly MessageLimit _limit = new(options, context);
     private SyslogConnection? _connection;
 
     /// <inheritdoc />
@@ -29,20 +29,21 @@ internal sealed class SyslogDestination(SyslogDestinationOptions options, Destin
     {
         // A receiver that was started again since the last block has closed the connection; this block would only half arrive.
         if (_connection is not { IsOpen: true }) await OpenAsync(default, cancel);
+        var (fitting, result) = _limit.Apply(records);
         var written = false;
         try
         {
             _chunk.ResetWrittenCount();
-            foreach (var record in records)
+            foreach (var record in fitting)
             {
-                Frame(_limit.Apply(record.Bytes).Span);
+                Frame(record.Bytes.Span);
                 if (_chunk.WrittenCount >= ChunkBytes) await SendAsync(cancel);
             }
 
             await SendAsync(cancel);
             await _connection!.ConfirmedAsync(cancel);
             written = true;
-            return WriteResult.Taken;
+            return result;
         }
         finally
         {

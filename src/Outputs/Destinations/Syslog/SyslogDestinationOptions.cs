@@ -26,6 +26,19 @@ public enum SyslogFraming
     Newline,
 }
 
+/// <summary>Where a record that is not JSON can be cut and stay valid.</summary>
+internal enum SyslogCutting
+{
+    /// <summary>Anywhere, because it is a line of text.</summary>
+    Anywhere,
+
+    /// <summary>In the message, which is the last value of CEF and LEEF.</summary>
+    InLastValue,
+
+    /// <summary>Nowhere.</summary>
+    Nowhere,
+}
+
 /// <summary>The settings of an output to a syslog receiver.</summary>
 /// <param name="Host">Name or address of the receiver.</param>
 /// <param name="Port">Its port.</param>
@@ -38,7 +51,7 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
     /// <summary>Gets how a message ends on a connection.</summary>
     public SyslogFraming Framing { get; init; }
 
-    /// <summary>Gets the longest message in bytes; a longer one is cut. Default 8000: rsyslog divides those above 8096.</summary>
+    /// <summary>Gets the longest message in bytes. Default 8000: rsyslog divides those above 8096.</summary>
     public int MessageBytesMax { get; init; } = 8000;
 
     /// <summary>Gets the file with the certificates of the authorities that may sign the receiver's certificate; for TLS only.</summary>
@@ -59,6 +72,9 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
     /// <inheritdoc />
     public override string Target => $"{YamlMap.Word(Protocol)} {new HostPort(Host, Port)}";
 
+    /// <summary>Gets where the records of its format can be cut.</summary>
+    internal SyslogCutting Cutting { get; init; }
+
     /// <summary>Reads the settings.</summary>
     public static SyslogDestinationOptions Read(YamlMap map)
     {
@@ -78,6 +94,17 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
     /// <inheritdoc />
     public override IDestination Create(DestinationContext context) =>
         Protocol == SyslogProtocol.Udp ? new SyslogUdpDestination(this, context) : new SyslogDestination(this, context);
+
+    /// <summary>Returns these settings for the records of a format.</summary>
+    internal SyslogDestinationOptions For(IOutputFormat format) => this with
+    {
+        Cutting = format switch
+        {
+            RawFormat => SyslogCutting.Anywhere,
+            CefFormat or LeefFormat => SyslogCutting.InLastValue,
+            _ => SyslogCutting.Nowhere,
+        },
+    };
 
     private static SyslogDestinationOptions ReadUdp(YamlMap map, SyslogDestinationOptions options)
     {

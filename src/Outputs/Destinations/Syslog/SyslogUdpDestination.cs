@@ -5,7 +5,7 @@ namespace Massif.Outputs.Destinations.Syslog;
 /// <summary>Sends one record a datagram (RFC 5426). Datagrams can be lost, doubled or change their order, and nobody notices.</summary>
 internal sealed class SyslogUdpDestination(SyslogDestinationOptions options, DestinationContext context) : IDestination
 {
-    private readonly MessageLimit _limit = new(options.MessageBytesMax, context);
+    private readonly MessageLimit _limit = new(options, context);
     private Socket? _socket;
 
     /// <inheritdoc />
@@ -35,12 +35,13 @@ internal sealed class SyslogUdpDestination(SyslogDestinationOptions options, Des
         if (_socket is null) await OpenAsync(default, cancel);
         try
         {
-            foreach (var record in records) await _socket!.SendAsync(_limit.Apply(record.Bytes), cancel);
+            var (fitting, result) = _limit.Apply(records);
+            foreach (var record in fitting) await _socket!.SendAsync(record.Bytes, cancel);
 
             // If no program listens there, the receiver's system says so after a datagram, and the next call of the socket fails.
             var error = (int)_socket!.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error)!;
             if (error != 0) throw new SocketException(error);
-            return WriteResult.Taken;
+            return result;
         }
         catch (SocketException failure)
         {

@@ -8,7 +8,11 @@ namespace Massif.Outputs.Notifications.Mail;
 /// <summary>A mail output that a gateway has opened.</summary>
 /// <param name="Options">Its server and recipients.</param>
 /// <param name="Limit">The addresses that it may connect to; null for all.</param>
-internal sealed record MailOutput(MailOptions Options, AddressLimit? Limit);
+internal sealed record MailOutput(MailOptions Options, AddressLimit? Limit)
+{
+    /// <summary>The run of its writer. An erasure ends it.</summary>
+    public int Run { get; init; }
+}
 
 /// <summary>How far the email of a scheduled report has got.</summary>
 /// <param name="Post">The outcome. While it is a failure, some recipients have the report and others wait.</param>

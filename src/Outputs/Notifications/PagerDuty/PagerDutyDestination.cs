@@ -1,3 +1,4 @@
+using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Notifications.PagerDuty;
@@ -15,11 +16,12 @@ internal sealed partial class PagerDutyDestination : ITimedDestination
     private (long From, TimeSpan Length) _updatePause;
     private string? _triggerError, _updateError;
     private int _failures;
+    private long _delivered;
 
     public PagerDutyDestination(PagerDutyOptions options, DestinationContext context)
     {
         (_context, _client, _book) = (context, new(options, context), new(context));
-        _triggers = new(options.Settings, options.Target, () => new PagerDutyTransport(_client, _book), context);
+        _triggers = new(options.Settings, options.Target, () => new PagerDutyTransport(_client, _book, () => _delivered++), context);
         _updatePause = (context.Time.GetTimestamp(), TimeSpan.Zero);
     }
 
@@ -50,6 +52,10 @@ internal sealed partial class PagerDutyDestination : ITimedDestination
 
         return await TriggerAsync(records, cancel);
     }
+
+    // PagerDuty does not get every message, so its own responses are counted.
+    public (long Delivered, long Queued) TakeCounts(long queuedBefore) =>
+        (Interlocked.Exchange(ref _delivered, 0), _triggers.TakeCounts(0).Queued + _book.Waiting.Count());
 
     public void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store) => _book.MoveForgotten(store);
 
@@ -86,12 +92,13 @@ internal sealed partial class PagerDutyDestination : ITimedDestination
         {
             await _client.UpdateAsync(page.Key, page.Due, cancel);
             _book.OnSent(page);
+            _delivered++;
             (_updateError, _failures) = (null, 0);
             _book.TrySave(); // At worst, a restart repeats the step.
         }
         catch (DestinationException failure)
         {
-            if (_failures == 0) LogFails(_context.Logger, _context.Output, failure.Message);
+            if (_failures == 0) LogFails(_context.Logger, _context.Output, WriterLog.CauseOf(failure));
             _updateError = $"alert updates waiting: {_book.Waiting.Count()}; {failure.Message}";
             var backoff = TimeSpan.FromSeconds(Math.Min(5 << Math.Min(_failures++, 5), 120));
             pause = failure.RetryAfter > backoff ? failure.RetryAfter : backoff;

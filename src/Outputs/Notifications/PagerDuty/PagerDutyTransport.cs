@@ -1,7 +1,7 @@
 namespace Massif.Outputs.Notifications.PagerDuty;
 
 /// <summary>Turns a notification into an alert, and records it so that it can be acknowledged and resolved.</summary>
-internal sealed class PagerDutyTransport(PagerDutyClient client, PageBook book) : ITransport
+internal sealed class PagerDutyTransport(PagerDutyClient client, PageBook book, Action onAccepted) : ITransport
 {
     public async Task<string?> SendAsync(Notification message, CancellationToken cancel)
     {
@@ -10,8 +10,8 @@ internal sealed class PagerDutyTransport(PagerDutyClient client, PageBook book) 
         var key = $"massif-{full.Thread}-{full.Id[..8]}";
         if (full.Kind == NotificationKind.Test) return await client.TriggerAsync(key, message, cancel);
 
-        // Nobody is woken for a withdrawal, or for what was closed while the message waited.
-        var isNeeded = full.Kind != NotificationKind.Withdrawal
+        // Nobody is woken for a withdrawal or a recovery, or for what was closed while the message waited.
+        var isNeeded = full.Kind is not (NotificationKind.Withdrawal or NotificationKind.Recovery)
             && (full.Ended.Count < full.Incidents.Count || full.Missing != MissingAlarms.None);
         foreach (var incident in full.Ended) book.End(incident);
         if (isNeeded) book.Open(key, full);
@@ -19,6 +19,7 @@ internal sealed class PagerDutyTransport(PagerDutyClient client, PageBook book) 
         if (!isNeeded) return null;
 
         if (await client.TriggerAsync(key, message, cancel) is { } reason) return reason;
+        onAccepted();
         if (full.Kind == NotificationKind.Incident) book.End(full.Thread, except: key);
         book.TrySave();
         return null;

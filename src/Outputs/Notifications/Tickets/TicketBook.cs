@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Outputs.Erasures;
 using Massif.Storage;
 
 namespace Massif.Outputs.Notifications.Tickets;
@@ -9,6 +10,9 @@ namespace Massif.Outputs.Notifications.Tickets;
 /// <summary>Records what each ticket must show. A ticket that is up to date can be evicted, because its marker finds it again.</summary>
 internal sealed class TicketBook(TicketOptions options, DestinationContext context)
 {
+    /// <summary>The end of the name of its file.</summary>
+    public const string Suffix = "tickets.json";
+
     /// <summary>The most tickets of one severity or above that wait.</summary>
     public const int WaitingMax = 1_000;
 
@@ -18,7 +22,7 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
     private const int KeptMax = 5_000; // Tickets, alarms and unsent comments, each.
     private const int AppliedMax = 8_192; // One block.
 
-    private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.tickets.json");
+    private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.{Suffix}");
     private readonly long _started = context.Time.GetTimestamp();
     private readonly long _startedAt = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
 
@@ -63,6 +67,8 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
             alarms += ticket.Alarms.Count;
         }
 
+        var kept = State.Tickets.Values.SelectMany(ticket => ticket.Alarms).Select(alarm => alarm.Id);
+        foreach (var id in State.Events.Keys.Except(kept).ToList()) State.Events.Remove(id);
         State.Applied.RemoveRange(0, Math.Max(0, State.Applied.Count - AppliedMax));
         Directory.CreateDirectory(context.Directory);
         AtomicFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(State, TicketJsonContext.Default.TicketState), isPrivate: true);
@@ -107,6 +113,7 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
         }
 
         if (alarm.Revision == 1) Reopen(incident.ToString(), record.Time);
+        State.Events[$"{alarm.Id}"] = AlarmEvents.Add(State.Events.GetValueOrDefault($"{alarm.Id}"), alarm);
         var isNew = alarm.Id == incident && alarm.Revision == 1 && record.Time >= _startedAt;
         return Add(incident.ToString(), Notifier.AlarmOf(alarm), record.Time, isNew);
     }
@@ -166,7 +173,7 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
                 Comment(ticket, $"Incident {other.Incident} was split from this one");
                 Comment(other, $"Split from incident {ticket.Incident}");
                 break;
-            case IncidentChangeKind.Noted: Comment(ticket, "Note"); break;
+            case IncidentChangeKind.Noted or IncidentChangeKind.Recovered: Comment(ticket, "Note"); break;
             case IncidentChangeKind.Assigned: Comment(ticket, change.Text.Length > 0 ? "Owner set" : "Owner removed"); break;
             case IncidentChangeKind.Closed or IncidentChangeKind.Reopened:
                 (ticket.IsClosed, ticket.ShownClosed) = (change.Kind == IncidentChangeKind.Closed, null);

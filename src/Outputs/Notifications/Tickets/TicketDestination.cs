@@ -1,11 +1,12 @@
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Outputs.Destinations.Http;
+using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Notifications.Tickets;
 
-/// <summary>Keeps one ticket per incident. A record counts as written once it is in the book; each ticket retries on its own.</summary>
+/// <summary>Keeps one ticket per incident. A record is acknowledged once it is in the book; each ticket retries on its own.</summary>
 internal sealed partial class TicketDestination : ITimedDestination
 {
     private const int RejectionsMax = 720; // A day at the longest backoff.
@@ -18,6 +19,7 @@ internal sealed partial class TicketDestination : ITimedDestination
     private readonly TicketSync _sync;
     private TimeSpan _notBefore; // While the whole system is unavailable.
     private bool _isOpen;
+    private long _delivered;
 
     public TicketDestination(TicketOptions options, DestinationContext context)
     {
@@ -69,10 +71,13 @@ internal sealed partial class TicketDestination : ITimedDestination
         return _book.Waiting.Count(_sync.IsLimited) is > 0 and var count ? $"per_hour is reached; tickets waiting: {count}" : null;
     }
 
+    public (long Delivered, long Queued) TakeCounts(long queuedBefore) =>
+        (Interlocked.Exchange(ref _delivered, 0), _book.Waiting.Count(ticket => ticket.HasUnsent));
+
     public void MoveRejected(Action<IReadOnlyList<OutputRecord>, IReadOnlyList<RefusedRecord>> store)
     {
-        if (_book.State.Rejected is not [var first, ..] rejected) return;
-        LogProblem(_context.Logger, _context.Output, $"rejected ticket updates: {rejected.Count}; {first.Reason}");
+        if (_book.State.Rejected is not [_, ..] rejected) return;
+        LogProblem(_context.Logger, _context.Output, $"rejected ticket updates: {rejected.Count}; see: massif check");
         store([.. rejected.Select(_book.RecordOf)], [.. rejected.Select((one, index) => new RefusedRecord(index, one.Reason))]);
         rejected.Clear();
         try
@@ -111,7 +116,9 @@ internal sealed partial class TicketDestination : ITimedDestination
         {
             if (!_isOpen) _http.Open();
             _isOpen = true;
+            var hadUnsent = ticket.HasUnsent;
             ticket.Due = await _sync.RunAsync(ticket, cancel);
+            if (hadUnsent && ticket is { Key: not null, HasUnsent: false }) _delivered++;
             if (ticket.Key is not null || ticket.Due is null) ticket.Failure = default;
             _book.Save();
         }
@@ -125,7 +132,7 @@ internal sealed partial class TicketDestination : ITimedDestination
     {
         _isOpen = false; // The secrets are read again.
         var (message, (_, attempts, rejections)) = ($"incident {ticket.Incident[..12]}: {failure.Message.TrimEnd('.')}", ticket.Failure);
-        if (attempts == 0) LogProblem(_context.Logger, _context.Output, $"{message}; retrying");
+        if (attempts == 0) LogProblem(_context.Logger, _context.Output, $"{WriterLog.CauseOf(failure)}; retrying");
         var backoff = TimeSpan.FromSeconds(Math.Min(5 << Math.Min(attempts, 5), 120));
         if (failure is { IsUnavailable: true, Status: not 404 } or { RetryAfter.Ticks: > 0 })
             _notBefore = _book.Now + (failure.RetryAfter > TimeSpan.Zero ? failure.RetryAfter : TimeSpan.FromSeconds(5));

@@ -14,6 +14,9 @@ internal sealed record TicketState(string Target, Dictionary<string, Ticket> Tic
 {
     /// <summary>What was given up, until it is among the output's rejected records.</summary>
     public List<TicketRejection> Rejected { get; set; } = [];
+
+    /// <summary>The <see cref="Erasures.AlarmEvents"/> of each alarm, unless an older release has stored it.</summary>
+    public Dictionary<string, IReadOnlyList<string>> Events { get; set; } = [];
 }
 
 /// <summary>A comment that was given up; without text, an update of the title or state.</summary>
@@ -96,15 +99,25 @@ internal sealed class Ticket(string incident)
     [JsonIgnore]
     public AlarmSeverity Severity => Alarms.Count == 0 ? AlarmSeverity.Low : Alarms.Max(alarm => alarm.Severity);
 
+    /// <summary>Whether the ticket system lacks the ticket, or something in it.</summary>
+    [JsonIgnore]
+    public bool HasUnsent => Key is null
+        ? Alarms.Count > 0
+        : Comments.Count > 0 || Alarms.Exists(Lacks) || (IsClosed is not null && IsClosed != ShownClosed);
+
     [JsonIgnore]
     public bool ListsTargets => ShownSteps.Count < StepsMax;
 
     /// <summary>Returns what an alarm shares with those that need no further comment: its rule and, if it is severe, its target.</summary>
     public string StepOf(IncidentAlarm alarm)
     {
-        var step = $"{alarm.Rule} {(alarm.Severity >= AlarmSeverity.High ? AlarmRoles.TargetOf(alarm.Fields)?.Value : null)}";
+        var step = TargetedStepOf(alarm);
         return ListsTargets || ShownSteps.Contains(step) ? step : alarm.Rule;
     }
+
+    /// <summary>Returns the step of an alarm in a ticket that <see cref="ListsTargets"/>.</summary>
+    public static string TargetedStepOf(IncidentAlarm alarm) =>
+        $"{alarm.Rule} {(alarm.Severity >= AlarmSeverity.High ? AlarmRoles.TargetOf(alarm.Fields)?.Value : null)}";
 
     public bool Lacks(IncidentAlarm alarm) => !ShownSteps.Contains(StepOf(alarm));
 }

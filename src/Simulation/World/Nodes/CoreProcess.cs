@@ -89,7 +89,10 @@ internal class CoreProcess : SimulatedNode
             World.Plan.JournalLimit,
             5,
             NextNonce,
-            new Counters());
+            new Counters())
+        {
+            BacklogDays = World.Plan.KeepsBacklog ? 0 : null,
+        };
         var ledger = World.Checker.Forks.Watch(Domain[Node].Id);
         Host = new(parts, World.Plan.Rules, now, hasArchive: World.Plan.HasArchives, IsByzantine ? null : ledger);
         if (HasWorkers) Host.Correlation.Prepared.Workers = _workers;

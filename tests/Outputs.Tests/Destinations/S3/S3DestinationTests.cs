@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using Massif.Events;
 using Massif.Outputs.Destinations.S3;
+using Massif.Outputs.Formats;
 using Massif.Outputs.Tests.Destinations.Http;
+using Massif.Outputs.Tests.Erasures;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Outputs.Tests.Destinations.S3;
 
@@ -45,6 +48,27 @@ public sealed class S3DestinationTests : IAsyncLifetime, IDisposable
         Assert.Matches("^/logs/lake/2026/11/20/20261120T123000Z-[0-9a-f]{32}\\.jsonl$", Assert.Single(_objects.Keys));
         Assert.Equal(Blocks.Ids("edge1", 5, 1), Stored);
         Assert.Null(destination.Pause);
+    }
+
+    [Fact]
+    public async Task An_erasure_reaches_a_spool_whose_records_have_no_ids_and_only_uploaded_records_count_as_written()
+    {
+        var context = new DestinationContext("lake", _folder.At("data"), _folder.Time, NullLogger.Instance) { MaySend = () => false };
+        await using (var closed = new S3Destination(Options, context))
+        {
+            await closed.WriteAsync(Samples.Records(new RawFormat(), "<13>first", "<13>jdoe", "<13>third", "<13>mary"), default);
+            Assert.Equal((0, 4), closed.TakeCounts(0));
+        }
+
+        Assert.Empty(_objects);
+        Assert.Equal(1, Erased.From(context.Directory, Erased.Page(1)).Spooled);
+        Assert.Equal(1, Erased.From(context.Directory, Erased.Page(1, 3)).Spooled);
+        Assert.False(Erased.IsIn(context.Directory, "jdoe"));
+        await using var destination = await _folder.OpenAsync(Options);
+        _folder.Time.Advance(TimeSpan.FromHours(1));
+        Assert.Null(await destination.ContinueAsync(default));
+        Assert.Equal(["<13>first", "<13>third"], Stored);
+        Assert.Equal((2, 0), destination.TakeCounts(2));
     }
 
     [Fact]
