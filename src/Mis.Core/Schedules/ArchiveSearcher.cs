@@ -45,7 +45,7 @@ internal sealed class TenantSearchers(Func<string, IRunSearcher> searcherOf) : I
     public Task<ScheduledResult?> SearchAsync(PendingRun run, CancellationToken cancel) => searcherOf(run.Tenant).SearchAsync(run, cancel);
 }
 
-/// <summary>Runs scheduled searches on the archive. All of them together get the share of one client.</summary>
+/// <summary>Runs scheduled searches on the archive. All together get the share of one client, whose users are the tenants.</summary>
 /// <param name="find">Returns the archive, or null while it is not open. Null for a core without one.</param>
 /// <param name="listGaps">Returns the gaps that are not written off.</param>
 /// <param name="findScheduler">Returns what shares the processors with the searches of users; null before the API has started.</param>
@@ -74,7 +74,7 @@ internal sealed class ArchiveSearcher(
         if (find?.Invoke() is not { } archive) return null;
         try
         {
-            return await findScheduler()!.RunAsync(Client, user: null, turn => Search(archive, run, turn, cancel), cancel);
+            return await findScheduler()!.RunAsync(Client, user: run.Tenant, turn => Search(archive, run, turn, cancel), cancel);
         }
         catch (Exception failure) when (failure is IOException or MissingRangeException or MemberException or ObjectDisposedException)
         {

@@ -7,8 +7,8 @@ namespace Massif.Mis.Core.Schedules;
 
 /// <summary>Searches the open runs of the scheduled rules, and posts this core's votes (J2).</summary>
 /// <remarks>
-/// At most two searches are in progress. One lane takes the rules that were quick last time, and the other the slow ones, so that a slow
-/// search delays no quick one for long. Each lane serves the tenants in turn, and of a tenant the run with the earliest deadline first.
+/// One lane takes the rules that were quick last time, one at a time and from the tenants in turn. The others go to the
+/// <see cref="SlowLane"/>, so that they delay no quick one for long. Of a tenant, the run with the earliest deadline goes first.
 /// </remarks>
 /// <param name="searcher">Runs the searches.</param>
 /// <param name="post">Submits a post for a tenant, and returns when it was applied or has failed.</param>
@@ -62,7 +62,7 @@ internal sealed partial class ScheduleRunner(
     public async Task RunAsync(CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        Task[] loops = [RunLaneAsync(isSlow: false, end.Token), RunLaneAsync(isSlow: true, end.Token), PostVotesAsync(end.Token)];
+        Task[] loops = [RunQuickLaneAsync(end.Token), RunSlowLaneAsync(end.Token), PostVotesAsync(end.Token)];
         await Task.WhenAny(loops);
         await end.CancelAsync();
         await Task.WhenAll(loops);
@@ -101,19 +101,41 @@ internal sealed partial class ScheduleRunner(
         }
     }
 
-    private async Task RunLaneAsync(bool isSlow, CancellationToken cancel)
+    private async Task RunQuickLaneAsync(CancellationToken cancel)
     {
         var lastServed = new Dictionary<string, long>();
         for (var turn = 1L; ; turn++)
         {
-            if (TakeNext(isSlow, lastServed) is not { } job)
+            if (TakeNext(isSlow: false, _ => true, tenant => lastServed.GetValueOrDefault(tenant)) is not { } job)
             {
                 await WaitForWorkAsync(cancel);
                 continue;
             }
 
             lastServed[job.Run.Tenant] = turn;
-            await SearchAsync(job, isSlow, cancel);
+            using var limit = new CancellationTokenSource(QuickLimit, time);
+            await SearchAsync(job, isSlow: false, limit.Token, cancel);
+        }
+    }
+
+    private async Task RunSlowLaneAsync(CancellationToken cancel)
+    {
+        var lane = new SlowLane(time);
+        try
+        {
+            while (true)
+            {
+                await lane.UpdateAsync();
+                while (TakeNext(isSlow: true, lane.HasPlaceFor, tenant => lane.ChargedTo(tenant).Ticks) is { } job)
+                    lane.Start(job.Run.Tenant, job.Run.TimeLimit, limit => SearchAsync(job, isSlow: true, limit, cancel));
+                if (!lane.Searches.Any()) await WaitForWorkAsync(cancel);
+                else await await Task.WhenAny(lane.Searches.Append(Task.Delay(Interval, time, cancel)));
+            }
+        }
+        finally
+        {
+            // They read the archive, which is closed after this service.
+            if (cancel.IsCancellationRequested) await Task.WhenAll(lane.Searches).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -126,17 +148,17 @@ internal sealed partial class ScheduleRunner(
         await Task.Delay(Interval, time, cancel);
     }
 
-    private Job? TakeNext(bool isSlow, Dictionary<string, long> lastServed)
+    private Job? TakeNext(bool isSlow, Func<string, bool> hasPlace, Func<string, long> rankOf)
     {
         List<Job> waiting;
         lock (_gate)
         {
-            waiting = [.. Jobs.Where(job => job.IsWaiting && _slowRules.Contains(job.Rule) == isSlow)];
+            waiting = [.. Jobs.Where(job => job.IsWaiting && _slowRules.Contains(job.Rule) == isSlow && hasPlace(job.Run.Tenant))];
         }
 
         // Outside of the lock, which the host's thread takes.
         var now = time.GetTimestamp();
-        var byTenant = waiting.OrderBy(job => lastServed.GetValueOrDefault(job.Run.Tenant));
+        var byTenant = waiting.OrderBy(job => rankOf(job.Run.Tenant));
         foreach (var job in byTenant.ThenBy(job => job.Run.WaitLimit - time.GetElapsedTime(job.Began, now)))
         {
             var coverage = searcher.Check(job.Run);
@@ -155,11 +177,10 @@ internal sealed partial class ScheduleRunner(
         _ => null,
     };
 
-    private async Task SearchAsync(Job job, bool isSlow, CancellationToken cancel)
+    private async Task SearchAsync(Job job, bool isSlow, CancellationToken limit, CancellationToken cancel)
     {
         var began = time.GetTimestamp();
-        using var limit = new CancellationTokenSource(isSlow ? job.Run.TimeLimit : QuickLimit, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, limit.Token);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, limit);
         try
         {
             var search = searcher.SearchAsync(job.Run, end.Token);

@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
 using Massif.Cep.Schedules;
 using Massif.Domain;
 using Massif.Mis.Core.Schedules;
 using Massif.Replicated;
 using Massif.Replicated.Schedules;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using static Massif.Mis.Core.Tests.TenantDetection.DetectionRig;
 
 namespace Massif.Mis.Core.Tests.TenantDetection;
@@ -58,6 +60,55 @@ public sealed class TenantScheduleTests
         }
     }
 
+    [Fact]
+    public async Task A_slow_search_that_never_ends_does_not_keep_out_that_of_another_tenant()
+    {
+        OpenRunsEverywhere();
+        var (time, searcher) = (new FakeTimeProvider(), new SlowSearcher());
+        var runner = new ScheduleRunner(searcher, (_, _, _) => Task.CompletedTask, time, NullLogger.Instance);
+        foreach (var tenant in new[] { _rig.Acme, _rig.Beta })
+        {
+            var run = SchedulesOf(tenant).ListPending("core1")[0] with { WaitLimit = TimeSpan.FromDays(365) };
+            runner.Update([run], SchedulesOf(tenant).ListOpen(), tenant.Domain.Tenant.Name);
+        }
+
+        using var end = new CancellationTokenSource();
+        var running = runner.RunAsync(end.Token);
+        await Wait.UntilAsync(() =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return searcher.Attempts.Values.Count(attempts => attempts == 2) == 2;
+        });
+        await end.CancelAsync();
+        searcher.End.SetResult(null);
+        await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+    }
+
+    [Fact]
+    public async Task Slow_searches_are_charged_only_their_share_of_the_time()
+    {
+        var time = new FakeTimeProvider();
+        var lane = new SlowLane(time);
+        lane.Start("big", TimeSpan.FromMinutes(30), limit => Task.Delay(Timeout.Infinite, limit));
+        time.Advance(TimeSpan.FromSeconds(100));
+        var ofSmall = default(CancellationToken);
+        lane.Start("small", TimeSpan.FromSeconds(30), limit =>
+        {
+            ofSmall = limit;
+            return new TaskCompletionSource().Task;
+        });
+
+        time.Advance(TimeSpan.FromSeconds(58));
+        await lane.UpdateAsync();
+        Assert.Equal((129, 29), (lane.ChargedTo("big").TotalSeconds, lane.ChargedTo("small").TotalSeconds));
+        Assert.False(ofSmall.IsCancellationRequested);
+        Assert.False(lane.HasPlaceFor("big"));
+
+        time.Advance(TimeSpan.FromSeconds(2));
+        await lane.UpdateAsync();
+        Assert.True(ofSmall.IsCancellationRequested);
+    }
+
     private static string Search(string id) =>
         $"  - {{id: {id}, version: 1, title: T, search: '* | stats count by source.ip', every: 10s, over: 1h, key: [source.ip]}}\n";
 
@@ -71,6 +122,19 @@ public sealed class TenantScheduleTests
         _rig.Send(OfBeta, [5]);
         _rig.Pass(1);
         _rig.Pass(10);
+    }
+
+    /// <summary>The first attempt of a tenant outlasts the quick lane's limit, and the second one ignores its own.</summary>
+    private sealed class SlowSearcher : IRunSearcher
+    {
+        public ConcurrentDictionary<string, int> Attempts { get; } = [];
+
+        public TaskCompletionSource<ScheduledResult?> End { get; } = new();
+
+        public Coverage Check(PendingRun run) => Coverage.Complete;
+
+        public Task<ScheduledResult?> SearchAsync(PendingRun run, CancellationToken cancel) =>
+            Attempts.AddOrUpdate(run.Tenant, 1, (_, before) => before + 1) == 1 ? End.Task.WaitAsync(cancel) : End.Task;
     }
 
     private sealed class Searcher : IRunSearcher
