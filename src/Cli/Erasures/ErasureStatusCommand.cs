@@ -13,7 +13,7 @@ internal static class ErasureStatusCommand
 {
     /// <summary>What no erasure deletes.</summary>
     public const string OutOfReach = "An erasure cannot reach: outputs, issued proofs and exports, kept evidence, "
-        + "locked objects in the cold store, its replicas and snapshots, old backups, the edges' spools, the sources, "
+        + "locked objects in the cold store, its replicas and snapshots, old backups, the sources, "
         + "former instances of cores (replaced, and a warden's nodes/.ID/kept-EPOCH), "
         + "what users and rules have written, such as notes, blocks, tables and the audit records of searches, "
         + "and values other than user names that an alarm has from events that it does not list.";
@@ -35,7 +35,7 @@ internal static class ErasureStatusCommand
             foreach (var tenant in session.ChosenTenants(isAll).ToList())
             {
                 session.Enter(tenant.Name);
-                var state = await session.ReadErasuresAsync(cancel);
+                var state = await session.WithBlockersAsync(await session.ReadErasuresAsync(cancel), cancel);
                 count += state.Erasures.Count;
                 if (isJson)
                 {
@@ -87,7 +87,7 @@ internal static class ErasureStatusCommand
         {
             yield return core.Waiting is { } waiting
                 ? $"{core.Core} is waiting: {waiting}."
-                : $"{core.Core} has not finished. If it is down, it continues when it is back.";
+                : $"{core.Core} has not finished yet.";
         }
 
         if (core.LockedUntil is { } until)
