@@ -14,6 +14,7 @@ using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Source;
 using Massif.Storage;
 using Massif.Storage.Marks;
 using Massif.Telemetry;
@@ -26,6 +27,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
 {
     private const int LookForRoomMilliseconds = 250;
     private const int SavePlaceMilliseconds = 250;
+    private const int PurgeMilliseconds = 30_000; // Erasures wait for it, because nothing tells an agent of them.
+    private const long NeverPurged = long.MinValue, Empty = long.MaxValue;
     private const int FacilitySyslog = 5; // RFC 5424 table 1.
     private const int SeverityNotice = 5;
     private const int SeverityWarning = 4;
@@ -35,6 +38,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
 
     private readonly byte[]? _name;
     private readonly MessageQueue _queue;
+    private readonly PurgeSchedule _purges;
     private readonly SenderConnections _connections;
     private readonly AgentOptions _options;
     private readonly Counters _counters;
@@ -51,6 +55,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     private TaskCompletionSource<QueuedMessages>? _reader;
     private Instant? _lookForRoom;
     private Instant? _savePlace;
+    private bool _hasLastRun; // The queue has files of the last run, and no purge has begun.
+    private long _purgedBefore = NeverPurged; // Monotonic nanoseconds, for other threads.
 
     /// <summary>Opens the queue, and continues where the last run ended.</summary>
     /// <exception cref="StorageFormatException">The queue has another format version.</exception>
@@ -58,6 +64,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     {
         _name = options.Name is { } name ? Encoding.UTF8.GetBytes(name) : null;
         _queue = new(disk, options.QueueLimitBytes, options.StopAtFreePercent);
+        (_purges, _hasLastRun) = (new(_queue, PurgeMilliseconds), _queue.HasEvents);
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
         (_options, _counters, _inputs) = (options, counters, InputState.Of(options.Inputs, [], counters));
         Demands = new(options.Inputs, options.Pipeline);
@@ -90,8 +97,9 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     public long Waiting => _waiting.Value;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
-    public Instant? NextDeadline =>
-        Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), Instant.Earlier(_events?.NextDeadline, Commands?.NextDeadline));
+    public Instant? NextDeadline => Instant.Earlier(
+        Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), _purges.NextDeadline),
+        Instant.Earlier(_events?.NextDeadline, Commands?.NextDeadline));
 
     /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
     public long ProbeBytes => _events?.MemoryBytes ?? 0;
@@ -118,6 +126,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         {
             case EdgeInputKind.Bus when input.Bus.Kind == HostInputKind.DiskSynced:
                 _queue.OnSynced(input.Bus.Ticket);
+                _purges.OnSynced(input.Bus.Ticket);
                 Commands?.OnSynced(input.Bus.Ticket, now.Now);
                 break;
             case EdgeInputKind.Bus when input.Bus.Kind == HostInputKind.Request: input.Bus.Request!.Answer(this); break;
@@ -153,12 +162,20 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         Commands?.EndTurn(now);
         while (Commands?.TakeReport() is { } report) Add(report, now);
         ReadQueue(now);
-        _queue.EndTurn();
+        Purge(now.Now);
         if (_queue.HasMoved) _savePlace ??= now.Now.PlusMilliseconds(SavePlaceMilliseconds);
         Accepts = !_queue.IsFull;
         _lookForRoom = Accepts ? null : now.Now.PlusMilliseconds(LookForRoomMilliseconds);
         Count();
     }
+
+    /// <summary>Returns an age in seconds that no message on the disk exceeds; null if it is unknown. Thread-safe.</summary>
+    public int? PurgedSeconds(long monotonicNanoseconds) => Volatile.Read(ref _purgedBefore) switch
+    {
+        NeverPurged => null,
+        Empty => 0,
+        var before => (int)((monotonicNanoseconds - before) / 1_000_000_000) + 1,
+    };
 
     /// <summary>Begins to read the queue again, with the first message that the edge has not acknowledged.</summary>
     public void ReadAgain()
@@ -196,6 +213,18 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         _connections.CloseAll(now);
         Release(KeptEvents.All, now);
         _queue.Flush();
+    }
+
+    /// <summary>Ends the queue's turn. The first one also deletes the acknowledged messages of the last run.</summary>
+    private void Purge(Instant now)
+    {
+        if (_hasLastRun) _purges.Request(before: now, now);
+        _hasLastRun = false;
+        _purges.EndTurn(now);
+        _queue.EndTurn();
+        _purges.EndTurn(now); // The queue may just have deleted the last file.
+        var known = _purgedBefore == Empty ? now.Nanoseconds : _purgedBefore;
+        Volatile.Write(ref _purgedBefore, _purges.IsEmpty ? Empty : Math.Max(known, _purges.PurgedBefore?.Nanoseconds ?? NeverPurged));
     }
 
     /// <summary>A read position waits for the messages that the pipeline holds. For a waiting sender, they are released early.</summary>

@@ -70,7 +70,11 @@ public sealed partial class AgentNode : INode
 
         _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason)) { Commands = _host.Demands.Inputs };
         if (_commands is not null) _inputs.Commands.Collected = _commands.Post;
-        _connection = new(options, AskAsync, logger) { Backlog = () => _host.Waiting };
+        _connection = new(options, AskAsync, logger)
+        {
+            Backlog = () => _host.Waiting,
+            PurgedSeconds = () => _host.PurgedSeconds(_clock.MonotonicNanoseconds),
+        };
         var enrollment = Path.GetDirectoryName(options.Identity?.PinnedFile);
         if (options.Fleet is { } limits)
             _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger) { Enrollment = enrollment };

@@ -27,6 +27,9 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
 
     public required Func<long> Backlog { get; init; }
 
+    /// <inheritdoc cref="AgentHost.PurgedSeconds" />
+    public Func<int?> PurgedSeconds { get; init; } = () => null;
+
     /// <summary>Gets whether a session is open.</summary>
     public bool IsOpen => Volatile.Read(ref _isOpen) == 1;
 
@@ -97,6 +100,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         if (options.Identity?.IsEdge(stream) == false) stream.Dispose();
         var frames = new ArrayBufferWriter<byte>();
         RelpCommand.WriteStatus(frames, Encoding.ASCII.GetBytes(FormattableString.Invariant($"{Version} {Backlog()}")));
+        if (PurgedSeconds() is { } age) RelpCommand.WritePurged(frames, Encoding.ASCII.GetBytes(FormattableString.Invariant($"{age}")));
         RelpCommand.WriteHeartbeat(frames, Encoding.UTF8.GetBytes(options.Name ?? System.Net.Dns.GetHostName()));
         return frames.WrittenMemory;
     }

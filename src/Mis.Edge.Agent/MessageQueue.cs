@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using Massif.Reb.Protocol;
+using Massif.Reb.Source;
 using Massif.Storage;
 using Massif.Storage.Marks;
 
@@ -25,7 +26,7 @@ internal sealed record QueuedMessages(long First, IReadOnlyList<ReadOnlyMemory<b
 /// A block's marks are in the record before it, and count only together with it (M1). Every file begins with a snapshot of them. Both
 /// follow a place, because releases without marks read any record but a block as a place, and ignore what follows it.
 /// </remarks>
-internal sealed class MessageQueue
+internal sealed class MessageQueue : IPurgeable
 {
     /// <summary>Most bytes of messages that wait for a sync before the queue counts as full: 16 MiB.</summary>
     public const long UnsyncedBytesMax = 16 * 1024 * 1024;
@@ -59,6 +60,9 @@ internal sealed class MessageQueue
     private (long Ticket, RecordAddress End, long Messages, long Bytes)? _syncing;
     private long _unsynced;
     private long _ticket;
+    private long _newestWithBlocks; // The newest file that may have messages.
+    private long _purgeBefore; // The files before this one are to be deleted.
+    private long _purgeNext; // The number behind their messages.
 
     /// <summary>Opens the queue, and continues where the last run ended.</summary>
     /// <param name="disk">Its directory.</param>
@@ -73,6 +77,7 @@ internal sealed class MessageQueue
         _log.Scan(RecordLog.FirstOf(FindLastPlace()), Restore);
         (Durable, _writtenNext, _expected) = (Next, Next, Acknowledged);
         (_saved, _restoredMarks) = ((Acknowledged, _next), null);
+        _newestWithBlocks = _log.NewestFile;
         BeginFile(); // Behind a file that ends with a crash.
         _synced = RecordLog.FirstOf(_log.NewestFile);
     }
@@ -100,6 +105,15 @@ internal sealed class MessageQueue
         || _unsynced + _block.WrittenCount >= UnsyncedBytesMax
         || _disk.Error is not null
         || _disk.FreeBytes < Math.Max(Math.Min(FreeBytesMin, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _stopAtFreePercent);
+
+    /// <inheritdoc />
+    public bool HasEvents => _block.WrittenCount > 0 || _newestWithBlocks >= _log.OldestFile;
+
+    /// <inheritdoc />
+    public int SnapshotBytes { get; private set; }
+
+    /// <inheritdoc />
+    public bool IsPurging => _log.OldestFile < _purgeBefore;
 
     /// <summary>Returns the highest number of an origin's messages that were added, durable or not; 0 for none.</summary>
     public long NumberOf(UInt128 origin) => _marks.NumberOf(origin);
@@ -138,6 +152,7 @@ internal sealed class MessageQueue
     /// <summary>Ends a turn: writes and syncs what was added, unless the disk is still busy with what came before.</summary>
     public void EndTurn()
     {
+        if (IsPurging) DropAcknowledged();
         if (_syncing is not null) return;
         if (_block.WrittenCount > 0) WriteBlock();
         if (_written > _synced) Sync();
@@ -155,6 +170,14 @@ internal sealed class MessageQueue
         if (_log.NeedsRoll) BeginFile();
         else Append(PlaceRecord, default);
         _log.DropBefore(OldestNeeded.FileIndex);
+    }
+
+    /// <inheritdoc />
+    public void BeginPurge()
+    {
+        if (_block.WrittenCount > 0) WriteBlock();
+        if (_newestWithBlocks == _log.NewestFile) BeginFile();
+        (_purgeBefore, _purgeNext) = (_newestWithBlocks + 1, Next);
     }
 
     /// <summary>Writes everything, even if the disk is busy, because the agent stops.</summary>
@@ -230,6 +253,17 @@ internal sealed class MessageQueue
     /// <summary>Gets the address from which on messages are still needed.</summary>
     private RecordAddress OldestNeeded => _read.TryPeek(out var oldest) ? oldest.Address : _next;
 
+    /// <summary>Deletes the files of a purge once the edge has their messages, even if no session reads on to their end.</summary>
+    private void DropAcknowledged()
+    {
+        if (Acknowledged < _purgeNext) return;
+        while (_read.TryPeek(out var oldest) && oldest.End <= _purgeNext) _read.Dequeue();
+        if (_next < RecordLog.FirstOf(_purgeBefore))
+            (_next, _expected) = (RecordLog.FirstOf(_purgeBefore), Math.Max(_expected, _purgeNext));
+        HasMoved = true;
+        SavePlace();
+    }
+
     /// <summary>Counts the messages up to a number as lost. Reading again finds the same gap, which counts once.</summary>
     private void LoseBefore(long end)
     {
@@ -295,14 +329,19 @@ internal sealed class MessageQueue
         Append(MarksRecord, entries);
         _written = RecordLog.After(_log.Append(BlockRecord, block), block.Length);
         _marks.Apply(entries.Span);
-        _writtenNext = Next;
+        (_writtenNext, _newestWithBlocks) = (Next, _log.NewestFile);
     }
 
     /// <summary>Appends a record that begins with the saved place.</summary>
     private void Append(byte kind, ReadOnlyMemory<byte> rest) =>
         _written = RecordLog.After(_log.Append(kind, Place(), rest), PlaceBytes + rest.Length);
 
-    private void BeginFile() => _log.Roll(_ => Append(PlaceRecord, _marks.Snapshot()));
+    private void BeginFile()
+    {
+        var snapshot = _marks.Snapshot();
+        SnapshotBytes = snapshot.Length;
+        _log.Roll(_ => Append(PlaceRecord, snapshot));
+    }
 
     private void Sync()
     {

@@ -53,6 +53,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
     /// <summary>Gets the directory where this input alone keeps its state, such as its position in a file. It may not exist yet.</summary>
     public string StateDirectory { get; init; } = "";
 
+    /// <summary>Gets whether the input belongs to an edge, whose marks the cores keep even if its disk is lost.</summary>
+    public bool HasCores { get; init; }
+
     /// <summary>Gets the check that returns why an opened file must not be read, given its real path; null to allow all.</summary>
     public Func<string, string?>? FileGuard { get; init; }
 

@@ -86,6 +86,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters, parts.Domain[parts.Self].Tenant);
         Modules = new(options, parts, _streams, _sources, enforcement, now);
+        Modules.Erasures.Pair = _pair;
         Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
         _path = new(options, parts, _streams, _sources, Modules.Commands.Host, accessPoints, members);
         _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages) { Ended = OnEnded };
@@ -215,6 +216,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
             case EdgeInputKind.Durable when input.IsAboutMarks: Modules.Marks.Await(input.Count, now.Now); break;
             case EdgeInputKind.Durable: _durability.AskOrDefer(input, now); break;
             case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input, now); break;
+            case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.AgentPurged:
+                Modules.Fleet.Inventory.RecordPurge(Encoding.UTF8.GetString(input.Bytes.Span), input.Count);
+                break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
@@ -444,7 +448,11 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         else if (!Modules.Fleet.RecordContact(agent, session, now)) return;
         Agents.OnHeard(agent, now.Now);
         if (Agents.TakeReturn(agent)) _reports.ReportReturn(agent, Modules.Fleet.Link.View?.Roster, now);
-        if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
+        if (session.Heartbeats == heartbeats) return;
+        _pair?.OnAgent(agent, isDown: false);
+        if (session.PurgedSeconds is not { } age) return;
+        var purgedBefore = (now.WallNanoseconds / 1_000_000_000) - age;
+        if (Modules.Fleet.Inventory.RecordPurge(agent, purgedBefore)) _pair?.OnAgentPurged(agent, purgedBefore);
     }
 
     /// <summary>The other machine of this edge has heard from an agent, or has reported it as down.</summary>

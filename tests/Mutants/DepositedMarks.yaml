@@ -59,8 +59,8 @@
 - name: 'R20: inputs wait for the cores for ever'
   patches:
     - file: src/Mis.Edge/Marks/MarkRecall.cs
-      find: 'votes.IsComplete || now >= _end'
-      replace: 'votes.IsComplete || _end < default(Instant)'
+      find: '(now >= _end && !HasEnded)'
+      replace: '(_end < default(Instant) && !HasEnded)'
   test: CoreMarksTests.Without_cores_an_input_starts_after_ten_seconds_and_later_responses_change_nothing
 
 - name: 'R20: the marks of a start reach the cores only five seconds later'
@@ -69,3 +69,24 @@
       find: 'NewCoreRefreshMilliseconds = 500;'
       replace: 'NewCoreRefreshMilliseconds = 5_000;'
   test: CoreMarksTests.A_new_link_repeats_the_marks_sooner_than_a_change
+
+- name: 'R20: a restored core responds before it has the marks of the backup'
+  patches:
+    - file: src/Mis.Core/Marks/DepositedMarks.cs
+      find: '&& StateAttestation.IsRestore(domain)'
+      replace: '&& !StateAttestation.IsRestore(domain)'
+  test: DepositedMarksTests.A_restore_brings_back_the_marks_of_its_backup_once
+
+- name: 'R20: a new edge deposits before it has compared'
+  patches:
+    - file: src/Mis.Edge/Marks/MarkRecall.cs
+      find: '_votes is not null && (IsSpoolNew || IsRestored);'
+      replace: '_votes is not null && IsRestored;'
+  test: CoreMarksTests.A_new_edge_reports_that_its_marks_came_too_late
+
+- name: 'R20: a restored spool without batches hides their loss'
+  patches:
+    - file: src/Reb/Source/SourceHost.Pair.cs
+      find: '>= _domain.Quorums.CorrectMajority);'
+      replace: '>= 0);'
+  test: RestoredSpoolTests.A_backup_that_has_deleted_its_batches_reports_those_that_the_cores_lack

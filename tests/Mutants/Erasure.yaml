@@ -269,8 +269,8 @@
 - name: A tenant is not told that a core waits
   patches:
     - file: src/Contracts/Erasures/ErasureApi.cs
-      find: 'core.Deleted < marks.Max()'
-      replace: 'core.Deleted < 0'
+      find: 'core.Deleted >= marks.Max()'
+      replace: 'core.Deleted >= 0'
   test: ErasedQuoteTests.A_tenant_learns_that_a_core_waits_but_not_for_whom
 
 - name: Entries that no output needs fill the backlog

@@ -118,7 +118,7 @@
 - name: A collector does not save its reading before its first record
   patches:
     - file: src/Mis.Edge.Collectors/Running/PositionFile.cs
-      find: 'else Save(InputOrigins.NewId(), position ?? (IsLost ? Lost : None));'
+      find: 'else Save(NewReading(), position ?? (IsLost ? Lost : None));'
       replace: 'else if (position is null) Use(InputOrigins.NewId());'
   test: CollectorMarksTests.A_crash_before_the_first_position_repeats_nothing_and_is_no_loss
 

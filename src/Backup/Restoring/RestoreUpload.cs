@@ -34,6 +34,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
         using var client = session.Connect();
         var cores = new CoreUploads(session, client);
         await SendStateAsync(cores, client, cancel);
+        await SavedMarks.RestoreAsync(session, backup, cores, cancel);
         await SendLedgerAsync(cores, cancel);
         session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");

@@ -61,6 +61,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         var began = TimeProvider.System.GetTimestamp();
         var attested = await StateFetcher.FetchAsync(session, cancel);
+        var marks = await SavedMarks.FetchAsync(session, attested.Attestation, cancel);
         var (domain, state) = (session.Domain, new SavedState(session.Domain, attested.Bytes));
         RequireCurrentTime(attested.Attestation.Time);
         using var client = new VotingClient(session.Client with { LongestTimeout = SlowLinkTimeout });
@@ -93,6 +94,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             if (earlier is null) run.SaveProgress(); // Parts without any manifest would look like a damaged backup.
             var keySaver = new TenantKeySaver(session, options, recipients);
             await SaveAsync(run, state, client, ledger, await keySaver.SaveAsync(run, client, cancel), cancel);
+            marks.AddTo(run);
             run.Add(new(Part.State), attested.Bytes);
             summary = BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents, TenantKeys = keySaver.Written };
         }

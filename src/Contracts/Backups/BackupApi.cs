@@ -27,6 +27,15 @@ public static class BackupApi
         RequiresAdmin = true,
     };
 
+    /// <summary>Gets <c>GET /v1/backup/marks</c>.</summary>
+    public static ApiEndpoint<StateRequest, Empty> Marks { get; } =
+        new("getSnapshotMarks", "/v1/backup/marks", "Download how far the edges had read their sources at a snapshot")
+        {
+            MediaType = Binary,
+            Errors = [400, 404, 409],
+            RequiresAdmin = true,
+        };
+
     /// <summary>Gets <c>GET /v1/backup/piece</c>.</summary>
     public static ApiEndpoint<RecordRequest, Empty> Piece { get; } =
         new("getBackupPiece", "/v1/backup/piece", "Get this core's piece of a kept record for a backup")
@@ -63,6 +72,10 @@ public static class BackupApi
     /// <summary>Gets <c>POST /v1/restore/state</c>.</summary>
     public static ApiEndpoint<Empty, Empty> RestoreState { get; } = Upload<Empty, Empty>(
         "restoreState", "state", "Give a core the state that its description names", "The state.");
+
+    /// <summary>Gets <c>POST /v1/restore/marks</c>.</summary>
+    public static ApiEndpoint<Empty, Empty> RestoreMarks { get; } = Upload<Empty, Empty>(
+        "restoreMarks", "marks", "Give a restored core the source marks", "The body of /v1/backup/marks. Empty if the backup has none.");
 
     /// <summary>Gets <c>POST /v1/restore/tiles</c>.</summary>
     public static ApiEndpoint<Empty, Empty> RestoreTiles { get; } = Upload<Empty, Empty>(

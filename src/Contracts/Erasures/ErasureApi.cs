@@ -75,7 +75,8 @@ public sealed record ErasuresResponse(
     /// <summary>
     /// Returns it for a reader who must not learn of other tenants, whose erasures and outputs the cores report too.
     /// </summary>
-    public ErasuresResponse WithoutOtherTenants()
+    /// <param name="ownNodes">The IDs of the reader's edges and gateways, which the cores may name.</param>
+    public ErasuresResponse WithoutOtherTenants(IReadOnlyCollection<string>? ownNodes = null)
     {
         var marks = Erasures.Select(one => one.Redacted).Append(0).ToList();
         var cores = Cores
@@ -86,9 +87,14 @@ public sealed record ErasuresResponse(
 
         long Own(long entry) => marks.Where(mark => mark <= entry).Max();
 
-        string? ReasonOf(CoreErasure core) => core.Waiting is not null && core.Deleted < marks.Max()
-            ? "it is deleting from storage that all tenants share; the provider can see what that waits for"
-            : null;
+        string? ReasonOf(CoreErasure core)
+        {
+            if (core.Waiting is null || core.Deleted >= marks.Max()) return null;
+            var own = core.Waiting.Split("; ").Where(part => ownNodes?.Contains(part.Split(' ')[0]) == true).ToList();
+            return own.Count > 0
+                ? string.Join("; ", own)
+                : "it is deleting from storage that all tenants share; the provider can see what that waits for";
+        }
     }
 }
 

@@ -102,6 +102,9 @@ public sealed class Source
     /// <summary>Returns a few recent lines that no parser understood, oldest first. They can contain control characters.</summary>
     public IReadOnlyList<string> ReadSamples() => _samples?.Read() ?? [];
 
+    /// <summary>Forgets the samples.</summary>
+    public void ClearSamples() => _samples = null;
+
     /// <summary>Adds a line.</summary>
     internal void Add(EventWord? dataset)
     {

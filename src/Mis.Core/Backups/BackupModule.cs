@@ -13,14 +13,14 @@ internal sealed class BackupModule(LedgerModule ledger, CustodyModule custody, E
     /// <summary>Gets the time of the last complete backup; null if none is known.</summary>
     public DateTimeOffset? LastBackup => _last?.Time;
 
-    public override IEnumerable<ApiEndpoint> Polls => [BackupApi.Snapshot, BackupApi.Transfer];
+    public override IEnumerable<ApiEndpoint> Polls => [BackupApi.Snapshot, BackupApi.Marks, BackupApi.Transfer];
 
     public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
     {
         _last = new(core.Config.Options.DataDirectory, TimeProvider.System);
         core.Metrics.Add(() => [Metric.Of("massif_last_backup_timestamp_seconds", LastBackup?.ToUnixTimeSeconds() ?? 0)]);
         if (custody.Custody is { } keys && evidence.Evidence is { } pieces)
-            _backup = new(core.Config, model, keys, pieces, core.Runtime.Adopt);
+            _backup = new(core.Config, model, keys, pieces, core.Runtime.Adopt, host.Replica.Marks);
     }
 
     public override void Map(ApiRouter api) => new BackupRoutes(api, _backup, ledger.Ledger, _last).Map();

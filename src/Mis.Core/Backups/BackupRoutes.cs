@@ -27,6 +27,8 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
             await api.SendJsonAsync(call.Context, await Host.Snapshots.TakeAsync((ulong)call.Request.Height, cancel), cancel));
         Map(BackupApi.State, (call, _) => AloneAsync(() =>
             SendAsync(call.Context, Host.Snapshots.Find(call.Request.Sha256) ?? throw new InvalidDataException("no such snapshot"))));
+        Map(BackupApi.Marks, (call, _) => AloneAsync(() => SendAsync(
+            call.Context, Host.Snapshots.FindMarks(call.Request.Sha256)?.ToBytes() ?? throw new InvalidDataException("no such snapshot"))));
         Map(BackupApi.Share, async (call, cancel) => await SendAsync(
             call.Context, await Host.TransferShareAsync(new(IsImport: false, call.Request.ReaderKey, call.Request.Signature), cancel)));
         Map(BackupApi.Completed, (call, cancel) => Task.Run(() => last!.Record(TimeSpan.FromSeconds(call.Request.Age)), cancel));
@@ -39,6 +41,7 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
         });
         MapUpload(BackupApi.RestoreChain, (_, body, cancel) => Host.AdoptAsync(DescriptionsIn(body.Span), cancel));
         MapUpload(BackupApi.RestoreState, (_, body, cancel) => Host.BeginAsync(body, cancel), RestartRequest.BytesMax);
+        MapUpload(BackupApi.RestoreMarks, (_, body, cancel) => Host.ImportMarksAsync(body, cancel));
         MapUpload(BackupApi.RestoreTiles, (_, body, cancel) => ledger!.Scrubber.BeginImport().AddTilesAsync(body, cancel));
         MapUpload(BackupApi.RestoreBodies, (_, body, cancel) => ledger!.Scrubber.BeginImport().AddBodiesAsync(body, cancel));
         MapUpload(BackupApi.RestoreEvents, AddEventsAsync);

@@ -1,16 +1,22 @@
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Backups;
+using Massif.Mis.Core.Marks;
+using Massif.Reb.Marks;
 
 namespace Massif.Mis.Core;
 
 /// <summary>Connects backups and restores to the parts of a running core.</summary>
 /// <remarks><see cref="InvalidDataException"/> rejects a request, and <see cref="IOException"/> is a transient failure.</remarks>
 internal sealed class CoreBackup(
-    NodeConfig config, CoreReadModel model, CoreCustody custody, CoreEvidence evidence, Action<IReadOnlyList<SignedText>> adopt)
+    NodeConfig config, CoreReadModel model, CoreCustody custody, CoreEvidence evidence, Action<IReadOnlyList<SignedText>> adopt,
+    MarkProtocol? marks)
 {
     public Snapshots Snapshots { get; } =
-        new(config.Domain, config.Keys.Signature, (query, cancel) => model.AskAsync(host => query(host.Replica.Order), cancel));
+        new(config.Domain, config.Keys.Signature, (query, cancel) => model.AskAsync(host => query(host.Replica.Order), cancel))
+        {
+            TakeMarks = () => marks?.TakeSnapshot(),
+        };
 
     public ShareMailbox? Mailbox { get; } = config.Self.Warden is null ? null : new($"{DomainTrust.WardenRole}/{config.Self.Id}");
 
@@ -48,6 +54,19 @@ internal sealed class CoreBackup(
     {
         if (!await model.AskAnyTimeAsync(host => host.Replica.Order.Epoch.BeginWith(state), cancel))
             throw new InvalidDataException("the description of this core names another state, or this version cannot read it");
+    }
+
+    public async Task ImportMarksAsync(ReadOnlyMemory<byte> body, CancellationToken cancel)
+    {
+        var snapshot = body.IsEmpty ? null : MarkSnapshot.Read(body.Span) ?? throw new InvalidDataException("the body is malformed");
+        var hasState = await model.AskAnyTimeAsync(
+            host =>
+            {
+                host.Replica.Marks?.Import(snapshot);
+                return !host.LacksState;
+            },
+            cancel);
+        if (!hasState) throw new IOException("it has not begun the new epoch");
     }
 
     public Task AddRecordAsync(string id, ReadOnlyMemory<byte> ciphertext, CancellationToken cancel) =>

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Marks;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
 using NSec.Cryptography;
@@ -23,6 +24,12 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
     private long _allowedFrom;
     private int _isBusy;
 
+    /// <summary>Gets the function that returns the source marks, or null. It is called in the turn that takes the state.</summary>
+    public Func<MarkSnapshot?> TakeMarks { get; init; } = static () => null;
+
+    /// <summary>Returns the source marks of a snapshot that is still held; null for any other.</summary>
+    public MarkSnapshot? FindMarks(string sha256) => Volatile.Read(ref _held) is { } held && held.Sha256 == sha256 ? held.Marks : null;
+
     /// <summary>Returns a snapshot that is still held; null for any other.</summary>
     public ReadOnlyMemory<byte>? Find(string sha256) =>
         Volatile.Read(ref _held) is { } held && held.Sha256 == sha256 ? held.Bytes : default(ReadOnlyMemory<byte>?);
@@ -35,7 +42,7 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
         if (current >= height) return new(current);
         if (Environment.TickCount64 < Volatile.Read(ref _allowedFrom) || Interlocked.Exchange(ref _isBusy, 1) == 1)
             throw new IOException("another snapshot is in progress; try again");
-        var taken = new TaskCompletionSource<CapturedState>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var taken = new TaskCompletionSource<(CapturedState, MarkSnapshot?)>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
             for (var isFirst = true; !taken.Task.IsCompleted; isFirst = false)
@@ -45,7 +52,8 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
                 await Task.WhenAny(taken.Task, Task.Delay(IdleAfter, cancel));
             }
 
-            return Hold(await taken.Task);
+            var (captured, marks) = await taken.Task;
+            return Hold(captured, marks);
         }
         finally
         {
@@ -56,7 +64,7 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
         ulong Poll(OrderProtocol order, bool isFirst, ulong before)
         {
             var reached = order.Core.Agreed.Height;
-            if (isFirst && reached < height) order.Capture.Request(height, state => taken.TrySetResult(state));
+            if (isFirst && reached < height) order.Capture.Request(height, state => taken.TrySetResult((state, TakeMarks())));
             else if (!isFirst && reached == before && order.Core.Applied is { } idle) order.Capture.Take(idle);
             return reached;
         }
@@ -68,9 +76,9 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
         }
     }
 
-    private SnapshotResponse Hold(CapturedState state)
+    private SnapshotResponse Hold(CapturedState state, MarkSnapshot? marks)
     {
-        var (held, description) = (new Held(Digest.Of(state.Bytes.Span).ToString(), state.Bytes), DomainText.Of(domain));
+        var (held, description) = (new Held(Digest.Of(state.Bytes.Span).ToString(), state.Bytes, marks), DomainText.Of(domain));
         Volatile.Write(ref _held, held);
         Volatile.Write(ref _allowedFrom, Environment.TickCount64 + (state.Bytes.Length / BytesPerMillisecond));
         _ = ForgetAsync(new(held));
@@ -87,5 +95,5 @@ public sealed class Snapshots(DomainDescription domain, Key key, OrderQuery ask)
         if (reference.TryGetTarget(out var held) && ReferenceEquals(held, Volatile.Read(ref _held))) Volatile.Write(ref _held, null);
     }
 
-    private sealed record Held(string Sha256, ReadOnlyMemory<byte> Bytes);
+    private sealed record Held(string Sha256, ReadOnlyMemory<byte> Bytes, MarkSnapshot? Marks);
 }

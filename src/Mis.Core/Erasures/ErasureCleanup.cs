@@ -11,21 +11,21 @@ namespace Massif.Mis.Core.Erasures;
 /// <param name="ledger">The core's ledger.</param>
 /// <param name="archives">Its archives.</param>
 /// <param name="beginPurge">Begins a <see cref="JournalPurge"/>, and returns the function that advances it.</param>
+/// <param name="findWaiting">Returns the other nodes that have yet to delete their copies up to a redaction; null if none.</param>
 /// <param name="reported">That last progress.</param>
 internal sealed class ErasureCleanup(
-    CoreLedger ledger, ErasedArchives archives, Func<Func<CancellationToken, Task<string?>>> beginPurge, CoreErasure reported)
+    CoreLedger ledger, ErasedArchives archives, Func<Func<CancellationToken, Task<string?>>> beginPurge,
+    Func<long, CancellationToken, Task<string?>> findWaiting, CoreErasure reported)
 {
     private QuoteSweep? _sweep;
     private Deletion? _deletion;
+    private long _deletedHere; // The core's own copies do not wait for other nodes. Its progress does.
 
     /// <summary>Gets how far it is.</summary>
     public CoreErasure Progress { get; private set; } = reported with { Waiting = null };
 
     /// <summary>Gets the entries of the ledger that it wants erased.</summary>
     public IReadOnlyList<long> Entries { get; private set; } = [];
-
-    /// <summary>Gets what waits for the gateways; null below feature level 5.</summary>
-    public GatewayErasures? Gateways { get; init; }
 
     /// <summary>Does the next steps. Returns what it waits for; null if it has nothing left to do.</summary>
     /// <param name="redactions">All redactions. The archives hide their events.</param>
@@ -45,9 +45,28 @@ internal sealed class ErasureCleanup(
             _sweep = null;
         }
 
-        if (Progress.Hidden > Progress.Deleted) return await DeleteAsync(cancel);
+        if (Progress.Hidden > Progress.Deleted)
+        {
+            var own = Progress.Hidden > _deletedHere ? await DeleteAsync(cancel) : null;
+            var others = await ConfirmAsync(state, cancel);
+            return own ?? others;
+        }
+
         if (Progress.LockedUntil < TimeProvider.System.GetUtcNow() && archives.FindRemains() is [])
             Progress = Progress with { LockedUntil = null };
+        return null;
+    }
+
+    /// <summary>Reports each erasure as deleted once the other nodes have confirmed it, even if a later one waits for more.</summary>
+    private async Task<string?> ConfirmAsync(ErasureState state, CancellationToken cancel)
+    {
+        var entries = state.Erasures.Select(one => one.Record.Redacted).Append(Progress.Hidden);
+        foreach (var entry in entries.Where(entry => entry > Progress.Deleted && entry <= Progress.Hidden).Distinct().Order().ToList())
+        {
+            if (await findWaiting(entry, cancel) is { } nodes) return nodes;
+            if (entry <= _deletedHere) Progress = Progress with { Deleted = entry };
+        }
+
         return null;
     }
 
@@ -58,13 +77,8 @@ internal sealed class ErasureCleanup(
         deletion.IsPurged = true;
         var remains = archives.FindRemains();
         if (remains.Find(remain => remain.Place != ErasurePlace.Locked) is { } remain) return remain.Reason;
-        if (Gateways?.WaitingFor(deletion.Through) is { } gateways) return gateways;
-        Progress = Progress with
-        {
-            Deleted = Math.Max(Progress.Deleted, deletion.Through),
-            LockedUntil = remains.Max(locked => locked.LockedUntil),
-        };
-        _deletion = null;
+        Progress = Progress with { LockedUntil = remains.Max(locked => locked.LockedUntil) };
+        (_deletedHere, _deletion) = (deletion.Through, null);
         return null;
     }
 

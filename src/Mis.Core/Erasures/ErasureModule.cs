@@ -20,8 +20,7 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         var archives = new ErasedArchives(core.Domain, search.Archives is null ? null : search.ArchiveOf);
         var poster = new Poster(own.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
         var service = new ErasureService(
-            self, own, archives, HoldsOf, poster,
-            reported => new(own, archives, BeginPurge, reported) { Gateways = host.Replica.Gateways });
+            self, own, archives, HoldsOf, poster, reported => new(own, archives, BeginPurge, FindWaitingAsync, reported));
         var (erasures, log, seen) = (host.State.Get<AgreedErasures>(), host.State.Ledger!, default(ErasureState));
         Follow();
         core.AfterTurn.Add(_ => Follow());
@@ -45,6 +44,9 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
             own.Redactions.Expect(log.LastRedaction);
         }
 
+        Task<string?> FindWaitingAsync(long entry, CancellationToken cancel) =>
+            model.AskAnyTimeAsync(current => current == host ? FindWaiting(host, entry) : "the epoch has ended", cancel);
+
         Func<CancellationToken, Task<string?>> BeginPurge()
         {
             var purge = new JournalPurge(host) { ListErasing = () => host.State.Get<AgreedErasures>().ListErasing(self) };
@@ -55,7 +57,17 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
     public override void Map(ApiRouter api) => api.MapJson(ErasureApi.List, async call =>
     {
         var tenant = call.Scope.Tenant.Number;
-        var all = await call.Model.QueryAsync(state => state.Get<AgreedErasures>().Describe(tenant), call.Cancel);
-        return call.Scope.IsConfined ? all.WithoutOtherTenants() : all;
+        var (all, domain) = await call.Model.QueryAsync(state => (state.Get<AgreedErasures>().Describe(tenant), state.Domain), call.Cancel);
+        if (!call.Scope.IsConfined) return all;
+        var own = domain.Members.Where(node => node.Role != NodeRole.Core && node.Tenant == call.Scope.Tenant.Name);
+        return all.WithoutOtherTenants([.. own.Select(node => node.Id)]);
     });
+
+    private static string? FindWaiting(CoreHost host, long entry)
+    {
+        var state = host.State.Get<AgreedErasures>().InEpoch;
+        var edges = host.Replica.EdgeErasures?.WaitingFor(entry, state, host.Now, TimeProvider.System.GetUtcNow());
+        var gateways = host.Replica.Gateways?.WaitingFor(entry);
+        return edges is null || gateways is null ? edges ?? gateways : $"{gateways}; {edges}";
+    }
 }

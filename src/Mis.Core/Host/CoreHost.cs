@@ -143,7 +143,7 @@ public sealed class CoreHost
     public Instant? NextDeadline => _replica.Kernel.NextDeadline;
 
     /// <summary>Gets whether this core has not got the domain's state, so that it cannot respond to queries about it.</summary>
-    public bool LacksState => _replica.Order.LacksStart || (_replica.Start.IsHeld && _replica.Order.Core.Agreed.Height == 0);
+    public bool LacksState => _replica.LacksState;
 
     /// <summary>Gets whether this core has no state, and the cores have no quorum.</summary>
     internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Error is not null;

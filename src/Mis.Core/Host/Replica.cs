@@ -9,6 +9,7 @@ using Massif.Mis.Core.Marks;
 using Massif.Mis.Core.Renewals;
 using Massif.Mis.Core.Topics;
 using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Protocols.Epochs;
@@ -37,7 +38,6 @@ public sealed class Replica
     private readonly ReplicatedState _state;
     private readonly Feed _feed;
     private readonly TenantWork? _work; // Null if no tenant owns an edge.
-    private readonly MarkProtocol? _marks; // Null below feature level 4.
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
@@ -84,7 +84,17 @@ public sealed class Replica
         if (TenantRates.IsUsedIn(parts.Domain)) Rates = Kernel.Add(new TenantRates(Kernel, Broadcast));
         if (TenantWork.IsUsedIn(parts.Domain)) _work = Kernel.Add(new TenantWork(Kernel, Broadcast, state.ScratchOfTenants!.Work));
         if (parts.Domain.Tenants.Count > 0) Full = Kernel.Add(new FullTenants(Kernel, Broadcast, ended?.Full));
-        if (parts.Domain.Has(Feature.SourceMarks)) _marks = Kernel.Add(new MarkProtocol(Kernel, Order.Core, ended?._marks));
+        if (parts.Domain.Has(Feature.SourceMarks))
+            Marks = Kernel.Add(new MarkProtocol(Kernel, Order.Core, ended?.Marks) { LacksState = () => LacksState });
+        if (parts.Domain.Has(Feature.ErasedCopies))
+        {
+            EdgeErasures = Kernel.Add(new EdgeErasures(
+                parts.Domain,
+                Kernel.Self,
+                edge => Order.Core.Agreed.Tips.Any(tip => tip.Incarnation.Stream.Source == edge.Value),
+                (edge, body, path) => Kernel.SendToEdge(edge, EnvelopeContent.PurgeRequest, body, path)));
+        }
+
         if (parts.Domain.Has(Feature.EarlySeals)) Seals = Kernel.Add(new SealRequests(Order.Core, state.Ledger!));
         if (state.Find<AgreedStarts>() is { } starts)
             Bypasses = Kernel.Add(new BypassProtocol(parts.Domain, Order, starts, ended?.Bypasses));
@@ -156,6 +166,15 @@ public sealed class Replica
 
     /// <summary>Gets the protocol of the fleet; null below feature level 3.</summary>
     internal FleetProtocol? Fleet { get; }
+
+    /// <summary>Gets the source marks of the edges; null below feature level 4.</summary>
+    internal MarkProtocol? Marks { get; }
+
+    /// <summary>Gets the edges' confirmations of erasures; null below feature level 5.</summary>
+    internal EdgeErasures? EdgeErasures { get; }
+
+    /// <inheritdoc cref="CoreHost.LacksState"/>
+    internal bool LacksState => Order.LacksStart || (Start.IsHeld && Order.Core.Agreed.Height == 0);
 
     /// <summary>Gets whether votes may be sent (R13).</summary>
     public bool IsSettled => Start.IsSettled;

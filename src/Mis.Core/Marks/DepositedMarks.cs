@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Reb.Marks;
 using Massif.Reb.Protocol;
 using Massif.Storage;
 using Massif.Storage.Marks;
@@ -56,6 +57,24 @@ internal sealed class DepositedMarks
 
     /// <summary>Returns the marks of a stream, the least recently advanced first.</summary>
     public SourceMark[] Of(StreamId stream) => _tables.GetValueOrDefault((stream.Source, stream.Class))?.ToArray() ?? [];
+
+    /// <summary>Returns all marks.</summary>
+    public MarkSnapshot ToSnapshot() =>
+        new([.. _tables.Select(one => (new StreamId(one.Key.Source, one.Key.Class), one.Value.ToArray()))]);
+
+    /// <summary>Returns whether the epoch began with a restore, which has yet to bring the marks of an edge.</summary>
+    public bool AwaitsImport(DomainDescription domain, NodeIndex edge) =>
+        domain.Has(Feature.ErasedCopies) && StateAttestation.IsRestore(domain)
+        && (_tables.GetValueOrDefault((edge.Value, StreamClass.Bulk))?.NumberOf(MarkSnapshot.RestoreOrigin) ?? 0)
+            < MarkSnapshot.RestoreMarkOf(domain.Epoch, hadMarks: false).Number;
+
+    /// <summary>Takes the marks of the backup with which the epoch began; null if it had none. Only the first call counts.</summary>
+    public void Import(DomainDescription domain, MarkSnapshot? snapshot)
+    {
+        var edges = domain.Edges.Where(edge => AwaitsImport(domain, edge.Index)).Select(edge => edge.Index.Value).ToHashSet();
+        foreach (var (stream, marks) in snapshot?.Streams.Where(one => edges.Contains(one.Stream.Source)) ?? []) Add(stream, marks);
+        foreach (var edge in edges) Add(new(edge, StreamClass.Bulk), [MarkSnapshot.RestoreMarkOf(domain.Epoch, snapshot is not null)]);
+    }
 
     /// <summary>Advances the marks of a stream.</summary>
     public void Add(StreamId stream, ReadOnlySpan<SourceMark> marks)

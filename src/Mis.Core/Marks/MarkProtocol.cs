@@ -20,7 +20,7 @@ internal sealed class MarkProtocol : IProtocol
     private readonly VerdictCounters _verdicts;
     private readonly WaitingDeposits _waiting;
     private readonly Dictionary<NodeIndex, Instant> _nextResponse = [];
-    private ulong? _checkedHeight; // Null if a deposit has arrived since the last check.
+    private (ulong Agreed, ulong? Applied)? _checkedHeight; // Null if a deposit has arrived since the last check.
     private Instant _nextWrite;
     private uint _path;
 
@@ -40,6 +40,19 @@ internal sealed class MarkProtocol : IProtocol
 
     public Instant? NextDeadline => _marks.HasUnwritten ? _nextWrite : null;
 
+    /// <summary>Gets the function that returns whether the core has no state, so that it cannot know the marks.</summary>
+    public Func<bool> LacksState { get; init; } = static () => false;
+
+    /// <summary>Returns the marks of the batches that the applications have got, and of no later ones.</summary>
+    public MarkSnapshot TakeSnapshot()
+    {
+        _waiting.KeepOrdered(_order.HandedOn);
+        return _marks.ToSnapshot();
+    }
+
+    /// <inheritdoc cref="DepositedMarks.Import"/>
+    public void Import(MarkSnapshot? snapshot) => _marks.Import(_kernel.Parts.Domain, snapshot);
+
     public bool OnEnvelope(in Envelope envelope, ReadOnlyMemory<byte> frame, in ClockReading now)
     {
         if (Digest.Of(envelope.Body) != envelope.BodyHash) return false;
@@ -51,8 +64,10 @@ internal sealed class MarkProtocol : IProtocol
 
     public void EndTurn(in ClockReading now)
     {
-        if (!_waiting.IsEmpty && _checkedHeight != _order.Agreed.Height) _waiting.KeepOrdered(_order.Agreed.OrderedOf);
-        _checkedHeight = _order.Agreed.Height;
+        // A backup takes the state after a cut, when later cuts may be decided already.
+        var height = (_order.Agreed.Height, _order.Applied?.Height);
+        if (!_waiting.IsEmpty && _checkedHeight != height) _waiting.KeepOrdered(_order.HandedOn);
+        _checkedHeight = height;
         if (!_marks.HasUnwritten || now.Now < _nextWrite) return;
         _marks.Write();
         _nextWrite = now.Now.PlusMilliseconds(WriteMilliseconds);
@@ -72,6 +87,7 @@ internal sealed class MarkProtocol : IProtocol
     {
         if (MarkRequest.Read(body) is not { } request) return Verdict.NotEntitled;
         if ((request.Answered & (1UL << _kernel.Self.Index)) != 0) return Verdict.Duplicate;
+        if (LacksState() || _marks.AwaitsImport(_kernel.Parts.Domain, edge)) return Verdict.Early;
         if (_nextResponse.TryGetValue(edge, out var next) && now < next) return Verdict.Early;
         _nextResponse[edge] = now.PlusMilliseconds(MarkRequest.RepeatMilliseconds / 2);
         foreach (var streamClass in Enum.GetValues<StreamClass>())

@@ -18,6 +18,9 @@ internal sealed class PositionFile(string directory)
     private string? _reading;
     private UInt128 _salt;
 
+    /// <summary>Gets whether the cores keep the marks, so that the first reading has <see cref="InputOrigins.FirstId"/>.</summary>
+    public bool HasCores { get; init; }
+
     /// <summary>Gets whether a position was deleted, and no other has been saved since.</summary>
     /// <remarks>The first write creates the directory, and one that is interrupted leaves a temporary file in it.</remarks>
     public bool IsLost => Load().Position is { } position
@@ -36,7 +39,7 @@ internal sealed class PositionFile(string directory)
 
     /// <summary>Saves a position.</summary>
     /// <exception cref="CollectorException">It cannot be written.</exception>
-    public void Write(byte[] position) => Save(_reading ?? Load().Reading ?? InputOrigins.NewId(), position);
+    public void Write(byte[] position) => Save(_reading ?? Load().Reading ?? NewReading(), position);
 
     /// <summary>Returns a mark in this reading. A new reading is saved first, so that a crash does not change it.</summary>
     /// <exception cref="CollectorException">The file cannot be read or written.</exception>
@@ -50,8 +53,10 @@ internal sealed class PositionFile(string directory)
     {
         var (reading, position) = Load();
         if (reading is not null) Use(reading);
-        else Save(InputOrigins.NewId(), position ?? (IsLost ? Lost : None));
+        else Save(NewReading(), position ?? (IsLost ? Lost : None));
     }
+
+    private string NewReading() => HasCores && !Directory.Exists(directory) ? InputOrigins.FirstId : InputOrigins.NewId();
 
     private void Use(string reading) => (_reading, _salt) = (reading, SourceMark.SaltOf(reading));
 

@@ -21,6 +21,8 @@ internal sealed class FileOrigin(string name)
     private const long OffsetMax = long.MaxValue >> ChecksumBits; // 2 TiB. Later messages get no marks.
 
     private UInt128 _origin;
+    private long _lostEnd; // The offset up to which messages are read again; 0 for none.
+    private bool _isRewound;
 
     /// <summary>Gets its name, which is saved with the position.</summary>
     public string Name { get; private set; } = name;
@@ -53,8 +55,23 @@ internal sealed class FileOrigin(string name)
                 return;
             }
 
-            Name = Next(file.Identity).Name;
+            (Name, _lostEnd) = (Next(file.Identity).Name, 0);
         }
+    }
+
+    /// <summary>Moves an open file back to its <see cref="LostRange"/>, if it has one. Only the first call does anything.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public async Task RewindAsync(FollowedFile file, InputOrigins origins, InputContext context, CancellationToken cancel)
+    {
+        if (_isRewound || !context.HasCores) return;
+        var origin = origins.Of(Name);
+        var progress = await context.Sink.StoredNumber(context.Number, LostRange.ProgressOf(origin), cancel);
+        var end = progress == 0 ? 0 : await context.Sink.StoredNumber(context.Number, LostRange.EndOf(origin), cancel);
+        _isRewound = true;
+        if (progress >= end || !Fits(file.Handle!, end)) return;
+        _lostEnd = end >> ChecksumBits;
+        var offset = progress >> ChecksumBits;
+        if (offset < file.Position.Offset) file.Position = FilePosition.At(file.Handle!, offset);
     }
 
     /// <summary>Returns the mark of a message, once the origin is verified.</summary>
@@ -63,7 +80,8 @@ internal sealed class FileOrigin(string name)
     public SourceMark MarkAt(long offset, ReadOnlySpan<byte> before)
     {
         var marked = FilePosition.MarkedAt(offset);
-        return offset > OffsetMax || before.Length < marked ? default : new(_origin, NumberOf(offset, before[^marked..]));
+        var origin = offset <= _lostEnd ? LostRange.ProgressOf(_origin) : _origin;
+        return offset > OffsetMax || before.Length < marked ? default : new(origin, NumberOf(offset, before[^marked..]));
     }
 
     private static long NumberOf(long offset, ReadOnlySpan<byte> marked) =>

@@ -52,6 +52,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
     /// <exception cref="IOException">It cannot be read.</exception>
     public async Task<ReadResult> ReadAsync(FollowedFile file, FileEnd end, CancellationToken cancel)
     {
+        if (!await TryAsync(file.Origin.RewindAsync(file, origins, context, cancel), cancel)) return ReadResult.More;
         var table = file.Table = TableOf(file);
         // The marked bytes are read together with the new ones. So the new ones surely follow them, even if the file changes now.
         var position = file.Position;
@@ -61,7 +62,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         if (length < start || FilePosition.MarkOf(_buffer.AsSpan(0, start)) != position.Mark) return ReadResult.OtherContents;
         // After the read, so that it covers these bytes. At offset 0, nothing else would show that the file was written anew.
         var isUnverified = length > start && (file.Origin.StoredOffset is null || position.Offset == 0);
-        if (isUnverified && !await TryVerifyAsync(file, cancel)) return ReadResult.More;
+        if (isUnverified && !await TryAsync(file.Origin.VerifyAsync(file, origins, context, cancel), cancel)) return ReadResult.More;
 
         var (isConverted, isWhole) = (file.Form.Utf16 is not null || file.Form.IsCrOnly, true);
         var text = isConverted
@@ -130,11 +131,11 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         file.Form = TextForm.Of(_buffer.AsSpan(0, Fill(file, from, _buffer.Length)));
     }
 
-    private async Task<bool> TryVerifyAsync(FollowedFile file, CancellationToken cancel)
+    private static async Task<bool> TryAsync(Task query, CancellationToken cancel)
     {
         try
         {
-            await file.Origin.VerifyAsync(file, origins, context, cancel);
+            await query;
             return true;
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)

@@ -23,6 +23,7 @@ internal sealed partial class EdgeInputs : IDisposable
     private readonly IReadOnlyList<InputOptions> _options;
     private readonly InputCommands _commands;
     private readonly string _directory;
+    private readonly bool _hasCores;
     private bool _isRestored, _isOpen;
     private int _turns; // How many inputs run now that must run once.
 
@@ -34,7 +35,7 @@ internal sealed partial class EdgeInputs : IDisposable
     public EdgeInputs(IReadOnlyList<InputOptions> options, InputGate gate, InputContext shared, Func<bool> holdsTurn)
     {
         (_logger, _commands, _directory) = (shared.Logger, shared.Commands, shared.StateDirectory);
-        (_holdsTurn, _options) = (holdsTurn, options);
+        (_holdsTurn, _options, _hasCores) = (holdsTurn, options, shared.HasCores);
         _losses = [.. options.Select((one, i) => new InputLosses(shared.Number + i, one.Name, gate, _directory, _logger))];
         _marksKnown = i => gate.MarksKnown(shared.Number + i);
         _make = i => options[i].Create(shared with
@@ -126,9 +127,14 @@ internal sealed partial class EdgeInputs : IDisposable
         });
     }
 
-    /// <summary>A reader without a position begins with new origins. It must not wait, because it may begin at the end.</summary>
+    /// <summary>A reader that begins at the end must not wait, because it would skip the lines of that time.</summary>
     private bool MayHaveStoredMarks(InputOptions input) => input.HasMarks
-        && (input is CollectorOptions or RelpOptions || File.Exists(new StateFile(Path.Combine(_directory, input.Name)).Path));
+        && (input is CollectorOptions or RelpOptions || (_hasCores && ReadsExisting(input))
+            || File.Exists(new StateFile(Path.Combine(_directory, input.Name)).Path));
+
+    private static bool ReadsExisting(InputOptions input) => input is FilesOptions { From: FirstRead.Beginning }
+        or JournalOptions { From: FirstRead.Beginning } or ContainersOptions { From: FirstRead.Beginning }
+        or KubernetesOptions { Common.From: FirstRead.Beginning };
 
     private bool RunsInTurns(int number) => _options[number].IsOnce || _options[number].OnDemand is not null;
 

@@ -70,6 +70,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
         var context = new InputContext(0, _gate, TimeProvider.System) { Logger = logger, Commands = Commands, StateDirectory = directory };
+        context = context with { HasCores = Config is not null };
         var local = context with { Sign = Sign, Config = Config, CreateCollector = CreateCollector };
         (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, local, holdsTurn)]);
         _gate.Tenants.Inputs = options;

@@ -8,8 +8,9 @@ namespace Massif.Mis.Edge.Inputs.Positions;
 
 /// <summary>Names the origins of an input's marks.</summary>
 /// <remarks>
-/// Each origin contains the ID of the reading, which is kept beside the position. An input without a position draws a new one. So no
-/// stored mark hides the lines from a user who has deleted the position to read them again.
+/// Each origin contains the ID of the reading, which is kept beside the position. An input that has lost only its position draws
+/// a new one, so no stored mark hides the lines from a user who has deleted the position to read them again. The first reading at an edge
+/// has a fixed ID, so that an edge that has lost its disk finds the marks that the cores keep.
 /// </remarks>
 /// <param name="input">The name of the input, which is the group of its origins.</param>
 /// <param name="context">The input.</param>
@@ -17,6 +18,9 @@ internal sealed partial class InputOrigins(string input, InputContext context)
 {
     /// <summary>The name of the file with the ID.</summary>
     public const string FileName = "reading";
+
+    /// <summary>The ID of the first reading at an edge.</summary>
+    public const string FirstId = "first";
 
     private readonly StateFile _file = new(context.StateDirectory, FileName);
     private string _reading = NewId();
@@ -41,6 +45,7 @@ internal sealed partial class InputOrigins(string input, InputContext context)
             return;
         }
 
+        if (saved is null && !hasPosition && context.HasCores) _reading = FirstId;
         if (saved is not null && from == FirstRead.End)
         {
             context.Gaps.Add(new("an unknown number of lines may be lost: the saved position is gone, and `from: end` skips to the end"));

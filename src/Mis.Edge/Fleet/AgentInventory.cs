@@ -4,7 +4,11 @@ using Massif.Contracts;
 namespace Massif.Mis.Edge.Fleet;
 
 /// <summary>An agent's last status, and when it arrived in seconds since 1970.</summary>
-internal sealed record AgentContact(AgentStatus Status, bool IsEnrolled, long Time);
+internal sealed record AgentContact(AgentStatus Status, bool IsEnrolled, long Time)
+{
+    /// <summary>Gets the time before which it has deleted all messages; 0 if that is unknown.</summary>
+    public long PurgedBefore { get; init; }
+}
 
 /// <summary>The last contact with each agent of an edge, until the agent is retired. Thread-safe.</summary>
 internal sealed class AgentInventory(FleetLink link, string edge)
@@ -16,9 +20,11 @@ internal sealed class AgentInventory(FleetLink link, string edge)
 
     private readonly ConcurrentDictionary<string, AgentContact> _contacts = [];
     private readonly ConcurrentDictionary<int, bool> _omitted = []; // Hash codes of names.
+    private readonly ConcurrentDictionary<string, long> _purgedBefore = []; // Only of contacts and enrolled agents.
     private volatile Tuple<FleetView?, ILookup<string, long>>? _retired;
 
-    public ICollection<AgentContact> Contacts => _contacts.Values;
+    public ICollection<AgentContact> Contacts =>
+        [.. _contacts.Select(one => one.Value with { PurgedBefore = _purgedBefore.GetValueOrDefault(one.Key) })];
 
     /// <summary>Returns false if the contact does not count: the agent is retired, or a plain one claims an enrolled name.</summary>
     public bool Record(AgentStatus status, bool isEnrolled, long time)
@@ -34,6 +40,27 @@ internal sealed class AgentInventory(FleetLink link, string edge)
         return true;
     }
 
+    /// <summary>Notes that the queue of an agent has nothing from before a time. Returns false if the agent is not known.</summary>
+    public bool RecordPurge(string agent, long before)
+    {
+        if (OnDemand.AgentOf(agent) is not { } name || !(_contacts.ContainsKey(name) || IsEnrolled(name))) return false;
+        _purgedBefore[name] = before;
+        return true;
+    }
+
+    /// <summary>Returns the agents that may still have messages from before a time; null while the roster is unknown.</summary>
+    /// <param name="tenant">Their tenant; null for the owner of the edge.</param>
+    /// <param name="time">The time in seconds since 1970.</param>
+    public List<string>? ListUnpurged(string? tenant, long time)
+    {
+        var roster = link.View?.Roster;
+        if (roster is null && link.IsActive) return null;
+        var enrolled = roster?.Agents.Where(one => one.Edge == edge && one.Tenant == tenant).Select(one => one.Name) ?? [];
+        var plain = _contacts.Where(one => tenant is null && !one.Value.IsEnrolled && Counts(one.Key, isEnrolled: false, one.Value.Time));
+        var unpurged = enrolled.Concat(plain.Select(one => one.Key)).Where(name => _purgedBefore.GetValueOrDefault(name) <= time);
+        return [.. unpurged.Order(StringComparer.Ordinal)];
+    }
+
     /// <summary>Returns whether an agent's silence is no outage: it was retired, or has enrolled with its name in lower case.</summary>
     public bool IsExcused(string agent) => OnDemand.AgentOf(agent) is { } name
         && (IsEnrolled(name) ? name != agent : !Counts(name, isEnrolled: false, _contacts.GetValueOrDefault(name)?.Time ?? 0));
@@ -45,7 +72,9 @@ internal sealed class AgentInventory(FleetLink link, string edge)
         foreach (var gone in _contacts.Where(one =>
             !Counts(one.Key, one.Value.IsEnrolled, one.Value.Time) || (!one.Value.IsEnrolled && one.Value.Time < oldest)))
             if (_contacts.TryRemove(gone)) _omitted.Clear();
-        var contacts = Contacts.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
+        foreach (var gone in _purgedBefore.Where(one => !_contacts.ContainsKey(one.Key) && !IsEnrolled(one.Key)))
+            _purgedBefore.TryRemove(gone);
+        var contacts = _contacts.Values.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
         var carried = CarriedGroups();
         var heard = contacts.Select(one => one.Status with { SilentSeconds = Math.Max(0, now - one.Time) });
         var unheard = carried.Keys.Where(name => !_contacts.ContainsKey(name)).Select(name => new AgentStatus(name, null));

@@ -26,7 +26,10 @@ internal sealed class EdgeAgents
         };
         link.IsActive = true;
         foreach (var one in (File.Exists(_file) ? ApiJson.TryRead<AgentContact[]>(File.ReadAllBytes(_file)) : null) ?? [])
+        {
             inventory.Record(one.Status, one.IsEnrolled, one.Time);
+            inventory.RecordPurge(one.Status.Name, one.PurgedBefore);
+        }
     }
 
     public AgentServer Server { get; }

@@ -6,15 +6,18 @@ using Massif.Reb.Source;
 
 namespace Massif.Mis.Edge.Marks;
 
-/// <summary>Asks the cores for the source marks of this edge, whose disk may be an old copy, before its inputs read (R20).</summary>
+/// <summary>Asks the cores for the source marks of this edge, whose disk may be new or an old copy, before its inputs read (R20).</summary>
 /// <remarks>Inputs check marks against their sources when they start, so none is adopted after the wait has ended.</remarks>
 internal sealed class MarkRecall
 {
     // Any start may be from a snapshot, but an edge must also read while the cores are away. Its sources keep their lines meanwhile.
     private const int WaitMilliseconds = 10_000;
 
-    // After massif restore, duplicates are certain without the cores.
-    private const int RestoredWaitMilliseconds = 120_000;
+    // A replaced edge would repeat all its files.
+    private const int ReplacedWaitMilliseconds = 120_000;
+
+    // After massif restore, duplicates are certain without the cores, whose own restore can begin hours later.
+    private const int RestoredWaitMilliseconds = 6 * 3_600_000;
 
     private readonly SourceHost _source;
     private readonly int _waitMilliseconds;
@@ -26,11 +29,21 @@ internal sealed class MarkRecall
     public MarkRecall(SourceHost source, SourceParts parts)
     {
         _source = source;
-        var isSpoolNew = source.LastBatch == 0;
-        var isRestored = parts.WasRestored && (isSpoolNew || source.Incarnation.Number <= parts.RestoredUpTo);
-        _waitMilliseconds = isRestored ? RestoredWaitMilliseconds : WaitMilliseconds;
-        HasEnded = isSpoolNew && !isRestored;
+        IsSpoolNew = source.LastBatch == 0;
+        IsRestored = parts.WasRestored && (IsSpoolNew || source.Incarnation.Number <= parts.RestoredUpTo);
+        _waitMilliseconds = IsRestored ? RestoredWaitMilliseconds
+            : IsSpoolNew && parts.Domain[parts.Self].Since > 1 ? ReplacedWaitMilliseconds
+            : WaitMilliseconds;
     }
+
+    /// <summary>Gets whether the edge has started without a spool.</summary>
+    public bool IsSpoolNew { get; private set; }
+
+    /// <summary>Gets whether it has started from a backup.</summary>
+    public bool IsRestored { get; }
+
+    /// <summary>Gets whether the cores' marks must stay as they are, because this edge has yet to compare them with its own.</summary>
+    public bool HoldsDeposits => _votes is not null && (IsSpoolNew || IsRestored);
 
     /// <summary>Gets whether the inputs may read.</summary>
     public bool HasEnded { get; private set; }
@@ -44,6 +57,7 @@ internal sealed class MarkRecall
         _questions.Enqueue(question);
         HasEnded |= !parts.Domain.Has(Feature.SourceMarks);
         if (HasEnded || _votes is not null) return;
+        IsSpoolNew &= _source.Marks.Count == 0; // Otherwise the cores may have marks of this run.
         _end = now.PlusMilliseconds(_waitMilliseconds);
         Ask(parts, now);
     }
@@ -67,14 +81,17 @@ internal sealed class MarkRecall
     /// <summary>Counts the response of a core.</summary>
     public void OnResponse(ReplicaId from, MarkResponse response) => _votes?.Add(from, response);
 
-    /// <summary>Repeats the request if that is due. Returns the responses once, when the wait ends.</summary>
-    public MarkVotes? EndTurn(Instant now)
+    /// <summary>Repeats the request if that is due. Returns the responses when the wait ends.</summary>
+    /// <remarks>An edge without its own marks asks on, and returns them once more if they come late, to report what it repeats.</remarks>
+    public (MarkVotes Votes, bool IsLate)? EndTurn(Instant now)
     {
         if (_votes is not { } votes) return null;
-        if (votes.IsComplete || now >= _end)
+        if (votes.IsComplete || (now >= _end && !HasEnded))
         {
-            (_votes, HasEnded) = (null, true);
-            return votes;
+            var isLate = HasEnded;
+            if (votes.IsComplete || !HoldsDeposits) _votes = null;
+            HasEnded = true;
+            return (votes, isLate);
         }
 
         if (now < _nextRequest) return null;

@@ -22,6 +22,7 @@ public sealed class EdgeModules
         Fleet = Add(new FleetModule(parts, streams));
         Space = Add(new SpaceModule(parts));
         Marks = Add(new MarkModule(parts, streams));
+        Erasures = Add(new ErasureModule(parts, streams, sources, Fleet.Inventory));
     }
 
     /// <summary>Gets the commands of the cores.</summary>
@@ -35,6 +36,8 @@ public sealed class EdgeModules
     internal SpaceModule Space { get; }
 
     internal MarkModule Marks { get; }
+
+    internal ErasureModule Erasures { get; }
 
     internal Instant? NextDeadline
     {

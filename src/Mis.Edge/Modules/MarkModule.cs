@@ -1,10 +1,13 @@
 using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Marks;
 using Massif.Reb.Kernel;
 using Massif.Reb.Marks;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
+using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Modules;
 
@@ -15,11 +18,17 @@ internal sealed class MarkModule(SourceParts parts, EdgeStreams streams) : EdgeM
     private readonly List<MarkDepositor> _depositors = []; // In the order of the streams.
     private SourceParts _parts = parts;
 
+    // Of a restored spool, by stream. Those of a paired machine include what the other one may still send.
+    private Dictionary<StreamClass, IReadOnlyList<SourceMark>> _deleted = streams.All
+        .Where(_ => parts.WasRestored && parts.Machine is null)
+        .ToDictionary(stream => stream.Source.Incarnation.Stream.Class, stream => stream.Source.DeletedMarks);
+
     internal override Instant? NextDeadline
     {
         get
         {
             var earliest = _recall.NextDeadline;
+            if (_recall.HoldsDeposits) return earliest;
             foreach (var depositor in _depositors) earliest = Instant.Earlier(earliest, depositor.NextDeadline);
             return earliest;
         }
@@ -50,8 +59,14 @@ internal sealed class MarkModule(SourceParts parts, EdgeStreams streams) : EdgeM
     internal override void EndTurn(EdgeReports reports, in ClockReading now)
     {
         if (!_parts.Domain.Has(Feature.SourceMarks)) return;
-        if (_recall.EndTurn(now.Now) is { } votes) Adopt(votes);
+        if (_recall.EndTurn(now.Now) is var (votes, isLate))
+        {
+            if (DescribeStart(votes, isLate) is { } news) reports.Report(EventActions.Started, news, now);
+            if (!isLate) Adopt(votes);
+        }
+
         while (_depositors.Count < streams.All.Count) _depositors.Add(Follow(streams.All[_depositors.Count]));
+        if (_recall.HoldsDeposits) return;
         foreach (var depositor in _depositors) depositor.EndTurn(now.Now);
     }
 
@@ -65,7 +80,30 @@ internal sealed class MarkModule(SourceParts parts, EdgeStreams streams) : EdgeM
     private void Adopt(MarkVotes votes)
     {
         if (!votes.IsComplete) _parts.Counters.Of("massif_source_marks_unconfirmed_total").Add();
-        foreach (var stream in streams.All) stream.Source.AdoptMarks(votes.Count(stream.Source.Incarnation.Stream.Class));
+        var restore = Array.Find(votes.Count(StreamClass.Bulk), mark => mark.Origin == MarkSnapshot.RestoreOrigin);
+        var mayHaveLost = _recall.IsRestored && votes.IsComplete
+            && MarkSnapshot.HadMarks(restore.Number) && !streams.Bulk.Source.Marks.Covers(restore);
+        foreach (var stream in streams.All)
+        {
+            var streamClass = stream.Source.Incarnation.Stream.Class;
+            var marks = votes.Count(streamClass);
+            var lost = mayHaveLost ? LostRange.Find(_deleted.GetValueOrDefault(streamClass) ?? [], marks) : [];
+            stream.Source.AdoptMarks([.. marks, .. lost]);
+        }
+
+        _deleted = [];
+    }
+
+    /// <summary>Returns what an edge that has lost its data cannot know; null if it is not known to have had any.</summary>
+    private string? DescribeStart(MarkVotes votes, bool isLate)
+    {
+        var hadPositions = votes.IsComplete && votes.Count(StreamClass.Bulk).Any(mark => mark.Origin != MarkSnapshot.RestoreOrigin);
+        if (isLate && hadPositions)
+            return "the cores returned the earlier read positions of this edge too late, so its inputs may have stored lines twice";
+        return !isLate && hadPositions && _recall.IsSpoolNew
+            ? "this edge started without its data, and continues at the read positions that the cores have. Lines of files that they "
+                + "do not know, such as copies on another machine, may be stored twice, and inputs that begin at the end skip lines"
+            : null;
     }
 
     private void OnResponse(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)

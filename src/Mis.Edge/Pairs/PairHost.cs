@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -77,6 +78,9 @@ internal sealed class PairHost
     /// <summary>Gets the sources that publish what only this machine has of the other one's events.</summary>
     public IEnumerable<SourceHost> Publishers => _paired.SelectMany(stream => stream.Publishers);
 
+    /// <summary>Gets what deletes the delivered batches of each copy.</summary>
+    public IEnumerable<PurgeSchedule> Purges => _paired.SelectMany(stream => stream.Copies).Select(copy => copy.Purges);
+
     /// <summary>Gets when <see cref="EndTurn"/> is due without an input.</summary>
     public Instant? NextDeadline =>
         Publishers.Aggregate((Instant?)_nextState, (next, source) => Instant.Earlier(next, source.NextDeadline));
@@ -130,6 +134,19 @@ internal sealed class PairHost
     /// <summary>Tells the other machine that an agent has sent a heartbeat to this one, or that this one reports it as down.</summary>
     public void OnAgent(string agent, bool isDown) =>
         _pair.Partner.Send(PairMessageKind.Agent, isDown ? 1UL : 0, Encoding.UTF8.GetBytes(agent));
+
+    /// <summary>Tells the other machine that the queue of an agent has nothing from before a time, in seconds since 1970.</summary>
+    public void OnAgentPurged(string agent, long before)
+    {
+        if (_parts.Domain.Has(Feature.ErasedCopies))
+            _pair.Partner.Send(PairMessageKind.AgentPurged, (ulong)before, Encoding.UTF8.GetBytes(agent));
+    }
+
+    /// <summary>Deletes the copies that could not be opened.</summary>
+    public void DeleteDamagedCopies()
+    {
+        foreach (var stream in _paired) SpoolCopy.DeleteOthers(_parts.Disk, stream.Class, stream.Copies.Select(copy => copy.Incarnation));
+    }
 
     /// <summary>This machine has opened another stream.</summary>
     public void OnNewStream() => AddStreams();

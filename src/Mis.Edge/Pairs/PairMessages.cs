@@ -20,6 +20,9 @@ public enum PairMessageKind : byte
 
     /// <summary>A <see cref="Batch"/> whose INITIAL follows the source marks that it advances.</summary>
     MarkedBatch = 5,
+
+    /// <summary>The name of an agent, whose queue has nothing from before the Unix time in the number. Requires feature level 5.</summary>
+    AgentPurged = 6,
 }
 
 /// <summary>The connection to the other machine.</summary>

@@ -40,6 +40,9 @@ internal sealed class PairedStream(SourceHost own, SourceParts parts)
     /// <summary>Gets the sources that publish what only this machine has of the other one's events.</summary>
     public IEnumerable<SourceHost> Publishers => Rests.Select(rest => rest.Publisher).Append(_publisher).OfType<SourceHost>();
 
+    /// <summary>Gets the copies of the other machine's spools.</summary>
+    public IEnumerable<SpoolCopy> Copies => Rests.Select(rest => rest.Copy).Append(_copy).OfType<SpoolCopy>();
+
     /// <summary>Gets how many batches of the other machine wait here for the replicas.</summary>
     public long Waiting => (long)((_copy?.Waiting ?? 0) + Rests.Aggregate(0UL, (sum, rest) => sum + rest.Copy.Waiting));
 

@@ -79,6 +79,12 @@ public enum EnvelopeContent : byte
 
     /// <summary>A <see cref="Marks.MarkResponse"/>, from a replica to an edge.</summary>
     MarkResponse = 27,
+
+    /// <summary>A replica asks an edge to delete its copies of erased events. This and the following require feature level 5.</summary>
+    PurgeRequest = 28,
+
+    /// <summary>How far the edge and its agents are with that.</summary>
+    PurgeResponse = 29,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>

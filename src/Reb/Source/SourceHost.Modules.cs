@@ -1,4 +1,5 @@
 using Massif.Reb.Overlay;
+using Massif.Storage.Marks;
 
 namespace Massif.Reb.Source;
 
@@ -13,6 +14,15 @@ public sealed partial class SourceHost
 
     /// <summary>Gets the number of the last batch that is durable and may be sent, so that no other batch can get its seq (R0).</summary>
     public ulong LastFinalBatch => IsEnding ? 0 : _beforeSpool + _core.MayLeave;
+
+    /// <inheritdoc cref="Spool.Purges" />
+    public PurgeSchedule Purges => _spool.Purges;
+
+    /// <inheritdoc cref="Spool.DeletedMarks" />
+    public IReadOnlyList<SourceMark> DeletedMarks => _spool.DeletedMarks;
+
+    /// <summary>Deletes the files of other incarnations, such as damaged ones, which are never sent.</summary>
+    public void DeleteOtherSpools() => SpoolCopy.DeleteOthers(_parts.Disk, Incarnation.Stream.Class, [_spool.Incarnation]);
 
     /// <summary>Returns the seq of a batch of this incarnation, given its number (<see cref="LastBatch"/>).</summary>
     public ulong SeqOf(ulong batch) => batch - _beforeSpool;

@@ -28,6 +28,10 @@ public sealed partial class SourceHost
 
     private bool IsRestored => !_isCopy && _spool.Newest > 0 && _spool.Incarnation <= _parts.RestoredUpTo;
 
+    // A restored spool can have deleted all its batches. Only the replicas know whether those are lost.
+    private bool MayLeave => Released >= _newestAtOpen && (!IsRestored
+        || Enumerable.Range(0, _reachable.Length).Count(i => DurableAt(new((byte)i)) >= _newestAtOpen) >= _domain.Quorums.CorrectMajority);
+
     private bool HoldsNew => _waitsForPartner || _isLeaving || _endOfHold is not null;
 
     /// <summary>Gets the seq of the first batch of this spool that may not be at the replicas, less one: all have those below.</summary>

@@ -219,7 +219,7 @@ public sealed partial class SourceHost
     public void EndTurn(in ClockReading now)
     {
         if (IsEnding) EndIncarnation(now);
-        else if (_isLeaving && Released >= _newestAtOpen) BeginNewIncarnation(Range(_newestAtOpen + 1, _spool.Newest), now);
+        else if (_isLeaving && MayLeave) BeginNewIncarnation(Range(_newestAtOpen + 1, _spool.Newest), now);
         if (_lostFrom is { } from && !_isCopy) ReplaceLost(from, now);
         _spool.EndTurn();
         if (_endOfHold == long.MaxValue) _endOfHold = _syncs.Last;

@@ -14,10 +14,10 @@ namespace Massif.Reb.Source;
 /// </summary>
 /// <remarks>
 /// The incarnation is part of its file names and changes only when the spool is lost or damaged. Damaged files are counted and kept,
-/// so that an operator can examine them. Unreleased batches are in memory up to <see cref="MemoryBytesMax"/>; others are read from
-/// the files.
+/// so that an operator can examine them, until the next erasure. Unreleased batches are in memory up to
+/// <see cref="MemoryBytesMax"/>; others are read from the files.
 /// </remarks>
-internal sealed class Spool
+internal sealed class Spool : IPurgeable
 {
     /// <summary>Most bytes of durable batches in memory: 8 MiB, more than can be in flight to one replica.</summary>
     public const long MemoryBytesMax = 8 * 1024 * 1024;
@@ -49,6 +49,7 @@ internal sealed class Spool
     /// </summary>
     public const long TurnBytes = 4 * 1024 * 1024;
 
+    private const int PurgeMilliseconds = 180_000;
     private const string Prefix = "spool_";
     private static readonly string[] StreamNames = [.. Enum.GetValues<StreamClass>().Select(NameOf)];
 
@@ -69,6 +70,8 @@ internal sealed class Spool
     private bool _hasHole;
     private long _fileWithMarks; // The newest file in which the scan found all marks.
     private ulong _moved; // So many batches came from the previous incarnation.
+    private (string Stream, ulong Incarnation)? _previous; // Its files go once this incarnation has a batch, and so counts.
+    private long _purgeBefore; // The files before this one are to be deleted.
 
     /// <summary>Opens the newest allowed incarnation if it is undamaged and had a batch. Otherwise creates a new one.</summary>
     public Spool(IDisk disk, string stream, SpoolLimits limits, IncarnationChoice choice, Counters counters)
@@ -106,6 +109,7 @@ internal sealed class Spool
         Forget();
         Marks.Advance(choice.Marks);
         Incarnation = choice.Next(highest);
+        if (choice.Above > 0) _previous = (stream, choice.Above);
         _log = RecordLog.Open(disk, NameOf(stream, Incarnation), fileBytes);
         _log.Roll(WriteReached); // Creates the file, so that the incarnation exists before its first batch.
         if (choice.Moved > 0) WriteNumber(_log, MovedRecord, choice.Moved);
@@ -167,6 +171,18 @@ internal sealed class Spool
     /// <summary>Gets the source marks of all appended batches, also of the released ones.</summary>
     public MarkTable Marks { get; }
 
+    /// <summary>Gets the source marks of the batches that were deleted before it was opened.</summary>
+    public SourceMark[] DeletedMarks { get; private set; } = [];
+
+    /// <summary>Gets what deletes the released batches of the newest file.</summary>
+    public PurgeSchedule Purges => field ??= new(this, PurgeMilliseconds);
+
+    bool IPurgeable.HasEvents => _newestHasBatches || OpenParts.Count > 0 || _log.Files > 1;
+
+    int IPurgeable.SnapshotBytes => Marks.Count * MarkList.MarkBytesMax;
+
+    bool IPurgeable.IsPurging => _log.OldestFile < _purgeBefore;
+
     /// <summary>Gets the parts that follow the newest batch.</summary>
     public List<byte[]> OpenParts { get; } = [];
 
@@ -218,7 +234,7 @@ internal sealed class Spool
     public void Append(ulong seq, byte[] initial, long wallNanoseconds, SourceMark[]? marks = null)
     {
         Invariant.Holds(seq == Newest + 1);
-        if (_log.NeedsRoll) _log.Roll(WriteReached);
+        if (_log.NeedsRoll || _log.NewestFile < _purgeBefore) _log.Roll(WriteReached);
         marks ??= [];
         var address = marks is [] ? _log.Append(BatchRecord, initial) : _log.Append(MarkedBatchRecord, BatchMarks.Write(marks), initial);
         Remember(seq, address, initial.Length, wallNanoseconds);
@@ -265,7 +281,14 @@ internal sealed class Spool
             || _disk.Error is not null
             || _disk.FreeBytes < Math.Max(Math.Min(TurnBytes, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _limits.StopAtFreePercent);
         IsFull = _log.TotalBytes >= _limits.Bytes || IsDiskBehind;
-        if (IsFull) EmptyLastFile();
+        // On a small file system, a full file without needed batches could otherwise keep the spool full for ever.
+        if (IsFull && _index.IsEmpty) CloseFile();
+        if (_previous is var (stream, incarnation) && Newest > 0)
+        {
+            Delete(_disk, stream, incarnation);
+            _previous = null;
+        }
+
         if (_turnBytes == 0) return;
         _disk.Sync(++_syncs.Last);
         _tickets.Enqueue((_syncs.Last, Newest, _turnBytes));
@@ -285,6 +308,7 @@ internal sealed class Spool
         }
 
         _syncedTicket = Math.Max(_syncedTicket, ticket);
+        Purges.OnSynced(ticket);
         TrimMemory();
         return newest;
     }
@@ -316,15 +340,25 @@ internal sealed class Spool
         _bytes.Value = _log.TotalBytes;
     }
 
-    /// <summary>
-    /// Replaces the newest file if all its batches are released. Otherwise, on a small file system, a full file without needed
-    /// batches could keep the spool full for ever.
-    /// </summary>
-    private void EmptyLastFile()
+    void IPurgeable.BeginPurge()
     {
-        if (!_index.IsEmpty || !_newestHasBatches || OpenParts.Count > 0) return;
+        CloseFile();
+        Release(0);
+        _purgeBefore = _log.NewestFile + (OpenParts.Count > 0 ? 1 : 0); // The batch of open parts begins the next file.
+    }
+
+    long IPurgeable.RequestSync()
+    {
+        _disk.Sync(++_syncs.Last);
+        return _syncs.Last;
+    }
+
+    /// <summary>Begins a new file if the newest one has batches, but no open parts.</summary>
+    private void CloseFile()
+    {
+        if (!_newestHasBatches || OpenParts.Count > 0) return;
         _log.Roll(WriteReached);
-        _log.DropBefore(_log.NewestFile);
+        if (_index.IsEmpty) _log.DropBefore(_log.NewestFile);
         _newestHasBatches = false;
         _turnBytes += ReachedLength;
     }
@@ -368,6 +402,7 @@ internal sealed class Spool
         if (kind == MarksRecord && MarkList.TryDecode(body, out var all))
         {
             Marks.Advance(all);
+            if (_index.IsEmpty) DeletedMarks = all;
             _fileWithMarks = address.FileIndex;
             return;
         }
@@ -429,7 +464,7 @@ internal sealed class Spool
         _index.Clear();
         OpenParts.Clear();
         Marks.Clear();
-        (Newest, _moved, _fileWithMarks, HeldAfter) = (0, 0, 0, ulong.MaxValue);
+        (Newest, _moved, _fileWithMarks, HeldAfter, DeletedMarks) = (0, 0, 0, ulong.MaxValue, []);
     }
 
     private void TrimMemory()

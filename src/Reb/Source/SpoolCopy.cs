@@ -31,7 +31,17 @@ public sealed class SpoolCopy
     /// <summary>Gets the source marks of its batches.</summary>
     public MarkTable Marks => Spool.Marks;
 
+    /// <inheritdoc cref="Spool.Purges" />
+    public PurgeSchedule Purges => Spool.Purges;
+
     internal Spool Spool { get; }
+
+    /// <summary>Deletes the files of all incarnations of a stream but some.</summary>
+    public static void DeleteOthers(IDisk disk, StreamClass streamClass, IEnumerable<ulong> kept)
+    {
+        var name = Spool.NameOf(streamClass);
+        foreach (var incarnation in Spool.IncarnationsOf(disk, name).Except(kept)) Spool.Delete(disk, name, incarnation);
+    }
 
     /// <summary>Opens the copies of a stream that a disk has, oldest first.</summary>
     /// <param name="parts">Those of the edge, with the part of the disk for copies.</param>

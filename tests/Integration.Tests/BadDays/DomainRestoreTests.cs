@@ -22,7 +22,8 @@ public sealed class DomainRestoreTests
         var (alarm, record) = await rig.KeepAlarmAsync();
         await it.RunAsync("alarm", "close", alarm);
         await it.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
-        var first = rig.Manifest.Parts.Where(part => part.Kind != Part.State).Select(part => part.Sha256).ToHashSet();
+        var first = rig.Manifest.Parts.Where(part => part.Kind is not (Part.State or SavedMarks.Kind))
+            .Select(part => part.Sha256).ToHashSet();
         var later = await rig.SendAsync("second", 100);
         var again = JsonElement.Parse(await it.RunAsync("domain", "backup", rig.Backup, "--json"));
         Assert.InRange(again.GetProperty("copied").GetInt32(), 100, 1_999);

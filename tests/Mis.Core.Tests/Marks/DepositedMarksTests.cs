@@ -80,5 +80,28 @@ public sealed class DepositedMarksTests : IDisposable
         Assert.Equal(kept, new DepositedMarks(_disk, next).Of(Bulk).Length);
     }
 
+    [Fact]
+    public void A_restore_brings_back_the_marks_of_its_backup_once()
+    {
+        var domain = _test.Describe(featureLevel: FeatureLevels.Level5);
+        _marks.Add(Bulk, [Mark("a", 20)]);
+        var backup = _marks.ToSnapshot().ToBytes();
+        _marks.Add(Bulk, [Mark("a", 30)]);
+        var attestation = new StateAttestation(DateTimeOffset.UnixEpoch, new('0', 64), new('0', 64), new Dictionary<string, string>());
+        var restored = DomainEdit.Restart(domain, domain.Nodes, state: default, "admin", attestation.ToNotes());
+        var edge = TestDomain.Index("edge1");
+        _marks.ChangeDomain(restored);
+        Assert.True(_marks.AwaitsImport(restored, edge));
+
+        _marks.Import(restored, MarkSnapshot.Read(backup));
+        _marks.Import(restored, new([(Bulk, [Mark("a", 40)])]));
+        _marks.Write();
+
+        var reopened = new DepositedMarks(_disk, restored);
+        Assert.False(reopened.AwaitsImport(restored, edge));
+        Assert.Equal([Mark("a", 20), MarkSnapshot.RestoreMarkOf(restored.Epoch, hadMarks: true)], reopened.Of(Bulk));
+        Assert.Null(MarkSnapshot.Read(backup.AsSpan(..^1)));
+    }
+
     private static SourceMark Mark(string name, long number) => new(SourceMark.OriginOf("files", name), number);
 }

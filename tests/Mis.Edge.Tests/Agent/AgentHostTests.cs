@@ -123,8 +123,9 @@ public sealed class AgentHostTests
     {
         using var both = new AgentAndEdge("probes: [service-stopped]");
         both.Read(Stopped);
+        both.Pass(60_000); // The queue's purge is due first.
         Assert.Equal(301_000_000_000, both.Agent.NextDeadline?.Nanoseconds);
-        both.Pass(300_000);
+        both.Pass(240_000);
         both.Pass(3_600_000);
         var alert = Assert.Single(both.Deliver(), IsAlert);
         Assert.Equal(("auditd.service", "2023-11-14T22:18:20.000000000Z"), (Of(alert, "service.name"), Of(alert, "@timestamp")));

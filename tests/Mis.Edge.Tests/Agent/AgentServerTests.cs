@@ -45,6 +45,20 @@ public sealed class AgentServerTests
     }
 
     [Fact]
+    public void An_agent_is_awaited_until_it_has_purged_after_the_erasure_or_is_retired()
+    {
+        _inventory.Record(new("plain-1", null), isEnrolled: false, time: 900);
+        _inventory.RecordPurge("web-1", before: 990);
+        Assert.Equal(["plain-1", "web-1"], _inventory.ListUnpurged(tenant: null, time: 1_000));
+        Assert.Empty(_inventory.ListUnpurged("acme", time: 1_000)!);
+
+        _inventory.RecordPurge("web-1", before: 1_001);
+        _link.View = _link.View! with { Roster = _link.View.Roster with { Retired = [new("plain-1", Now)] } };
+
+        Assert.Empty(_inventory.ListUnpurged(tenant: null, time: 1_000)!);
+    }
+
+    [Fact]
     public void A_fresh_token_is_awaited_and_a_revoked_one_is_named()
     {
         var join = new AgentPoll(1, Join: Enrollment.Sign(Token.Secret.Span, "web-2", NewKey), Since: Token.Since);

@@ -89,6 +89,12 @@ internal sealed class MessageSink : IInputSink
         }
     }
 
+    /// <summary>Stores a mark without a message, as one from the cores.</summary>
+    public void Adopt(SourceMark mark)
+    {
+        lock (_messages) _marks.Advance(mark);
+    }
+
     public Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel)
     {
         lock (_messages) return Task.FromResult(_marks.NumberOf(origin));

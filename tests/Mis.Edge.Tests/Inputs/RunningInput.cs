@@ -11,10 +11,10 @@ internal sealed class RunningInput : IAsyncDisposable
 
     public RunningInput(
         InputOptions options, IInputSink sink, string state, TimeProvider? time = null, bool restarts = false,
-        Func<Domain.ContainerRecord, Domain.SignedRecord>? sign = null, Func<string, string?>? guard = null)
+        Func<Domain.ContainerRecord, Domain.SignedRecord>? sign = null, Func<string, string?>? guard = null, bool hasCores = false)
     {
         var context = new InputContext(0, sink, time ?? new ForwardTime()) { StateDirectory = state, Gaps = Gaps, Sign = sign };
-        Input = options.Create(context with { FileGuard = guard });
+        Input = options.Create(context with { FileGuard = guard, HasCores = hasCores });
         if (!restarts) Input.Open();
         _running = Task.Run(() => restarts ? RunWithRestartsAsync() : Input.RunAsync(_cancel.Token));
     }

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Marks;
 using Massif.Mis.Edge.Tests.Tenants;
 using Massif.Reb.Marks;
@@ -119,13 +120,70 @@ public sealed class CoreMarksTests
         Assert.Equal(1, edge.Counters.Of(Unconfirmed).Value);
     }
 
-    [Theory]
-    [InlineData(FeatureLevels.Level4, false)]
-    [InlineData(FeatureLevels.Level3, true)]
-    public void A_new_edge_and_one_without_the_feature_ask_nothing(int level, bool isRestarted)
+    [Fact]
+    public void A_new_edge_continues_at_the_marks_of_the_one_that_it_replaces()
     {
-        using var edge = new SharedEdge(level: level);
-        if (isRestarted) edge.Restart();
+        using var edge = new SharedEdge();
+        var nonce = Ask(edge);
+        Assert.Empty(edge.Answers());
+
+        foreach (var core in new[] { "core1", "core2", "core3" }) Respond(edge, core, nonce, 7);
+        edge.Pass(1_000);
+
+        Assert.Equal([Question], edge.Answers());
+        Assert.Equal(7, edge.Host.StoredNumber(0, Origin));
+        Assert.Single(edge.MessagesOf(0), message => message.Contains("without its data", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_new_edge_reports_that_its_marks_came_too_late()
+    {
+        using var edge = new SharedEdge();
+        var nonce = Ask(edge);
+        edge.Pass(11_000);
+        Assert.Equal([Question], edge.Answers());
+        Read(edge, 5);
+        edge.Pass(6_000);
+        Assert.Empty(Sent(edge, EnvelopeContent.MarkDeposit));
+
+        foreach (var core in new[] { "core1", "core2", "core3" }) Respond(edge, core, nonce, 7);
+        edge.Pass(1_000);
+
+        Assert.Equal(5, edge.Host.StoredNumber(0, Origin));
+        Assert.Single(edge.MessagesOf(0), message => message.Contains("too late", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(true, 3, 3, 5)]
+    [InlineData(true, 8, 0, 0)] // The domain's backup is the newer one.
+    [InlineData(false, 3, 0, 0)]
+    public void A_restored_edge_notes_which_of_its_deleted_lines_the_restored_cores_lack(bool hadMarks, long atCores, long from, long to)
+    {
+        using var edge = new SharedEdge();
+        Read(edge, 5);
+        edge.Pass(1_000);
+        edge.ReleaseAll();
+        edge.Pass(200_000);
+        edge.WasRestored = true;
+        edge.Restart();
+        edge.Step(new(EdgeInputKind.Bus, Reb.Kernel.HostInput.OfLinkUp(TestDomain.Index("core1"))));
+        var nonce = Ask(edge);
+        edge.Pass(130_000);
+        Assert.Empty(edge.Answers());
+
+        SourceMark[] marks = [new(Origin, atCores), MarkSnapshot.RestoreMarkOf(epoch: 2, hadMarks)];
+        foreach (var core in new[] { "core1", "core2", "core3" }) Respond(edge, core, nonce, marks);
+
+        Assert.Equal(Math.Max(5, atCores), edge.Host.StoredNumber(0, Origin));
+        Assert.Equal(from, edge.Host.StoredNumber(0, LostRange.ProgressOf(Origin)));
+        Assert.Equal(to, edge.Host.StoredNumber(0, LostRange.EndOf(Origin)));
+    }
+
+    [Fact]
+    public void An_edge_without_the_feature_asks_nothing()
+    {
+        using var edge = new SharedEdge(level: FeatureLevels.Level3);
+        edge.Restart();
 
         edge.Step(new(EdgeInputKind.Durable, Count: Question) { IsAboutMarks = true });
         edge.Pass(0);
@@ -149,9 +207,12 @@ public sealed class CoreMarksTests
         return MarkRequest.Read(Sent(edge, EnvelopeContent.MarkRequest)[0])!.Value.Nonce;
     }
 
-    private static void Respond(SharedEdge edge, string core, ulong nonce, params long[] numbers)
+    private static void Respond(SharedEdge edge, string core, ulong nonce, params long[] numbers) =>
+        Respond(edge, core, nonce, Array.ConvertAll(numbers, number => new SourceMark(Origin, number)));
+
+    private static void Respond(SharedEdge edge, string core, ulong nonce, SourceMark[] marks)
     {
-        var bulk = new MarkResponse(nonce, StreamClass.Bulk, [.. numbers.Select(number => new SourceMark(Origin, number))]);
+        var bulk = new MarkResponse(nonce, StreamClass.Bulk, marks);
         edge.Receive(core, EnvelopeContent.MarkResponse, bulk.ToBytes());
         edge.Receive(core, EnvelopeContent.MarkResponse, new MarkResponse(nonce, StreamClass.Urgent, []).ToBytes());
     }

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Inputs;
@@ -149,6 +150,34 @@ public sealed class FileMarksTests : IDisposable
         Assert.Equal(from == FirstRead.End ? 1 : 0, input.Gaps.Texts().Count);
     }
 
+    [Fact]
+    public async Task An_edge_that_has_lost_its_data_directory_repeats_no_line()
+    {
+        File.WriteAllText(Log, "one\n");
+        await SavePositionAsync(lines: 1);
+
+        Directory.Delete(_home["state"], recursive: true);
+        File.AppendAllText(Log, "two\n");
+
+        await CrashAfterAsync("two");
+        Assert.Equal(["one", "two"], _sink.Texts);
+    }
+
+    [Fact]
+    public async Task Only_the_lines_that_a_restore_has_lost_are_read_again_and_only_once()
+    {
+        File.WriteAllText(Log, "restored\nlost 1\nlost 2\nresent\n");
+        await SavePositionAsync(lines: 4);
+        foreach (var mark in LostRange.Find(deleted: [_sink.Marks[2]], restored: [_sink.Marks[0]]).ToList()) _sink.Adopt(mark);
+
+        File.AppendAllText(Log, "new\n");
+        await CrashAfterAsync("new");
+        File.AppendAllText(Log, "last\n");
+        await CrashAfterAsync("last");
+
+        Assert.Equal(["lost 1", "lost 2", "new", "last"], _sink.Texts.Skip(4));
+    }
+
     private async Task SavePositionAsync(int lines)
     {
         await using (Start()) await _sink.WaitAsync(lines);
@@ -160,5 +189,5 @@ public sealed class FileMarksTests : IDisposable
         await using (Start()) await _sink.SeeAsync(line);
     }
 
-    private RunningInput Start() => new(_options, _sink, _home["state"]);
+    private RunningInput Start() => new(_options, _sink, _home["state"], hasCores: true);
 }

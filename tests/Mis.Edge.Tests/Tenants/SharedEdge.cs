@@ -31,6 +31,7 @@ internal sealed class SharedEdge : IDisposable
     private readonly string _settings;
     private HostDisk _disk = new();
     private uint _envelopes;
+    private List<string> _inputs = [];
 
     /// <summary>Starts the edge. The rate is the quota of t1. The last input is for enrolled agents.</summary>
     public SharedEdge(int tenants = 2, string settings = "", int? rate = null, int level = FeatureLevels.Level4)
@@ -66,7 +67,16 @@ internal sealed class SharedEdge : IDisposable
     /// <summary>Gets or sets whether the next start has the tenants' inputs. Without them, only agents can send for a tenant.</summary>
     public bool HasTenantInputs { get; set; } = true;
 
-    private SourceParts Parts => new(Domain, Self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
+    /// <summary>Gets or sets whether the next start follows <c>massif restore</c>.</summary>
+    public bool WasRestored { get; set; }
+
+    public HostDisk Disk => _disk;
+
+    private SourceParts Parts => new(Domain, Self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters)
+    {
+        WasRestored = WasRestored,
+        RestoredUpTo = WasRestored ? Host.Source.Incarnation.Number : 0,
+    };
 
     public void Send(int input, string text, string app = "app") => Step(
         new(EdgeInputKind.Datagram, InputNumber: input,
@@ -87,6 +97,8 @@ internal sealed class SharedEdge : IDisposable
         _disk.Truncate(file, _disk.LengthOf(file) - 1);
     }
 
+    public int NumberOf(string input) => _inputs.IndexOf(input);
+
     public void Step(in EdgeInput input) => Host.Step(input, Now);
 
     public void Ask(int input, long question) => Step(new(EdgeInputKind.Durable, InputNumber: input, Count: question));
@@ -94,6 +106,15 @@ internal sealed class SharedEdge : IDisposable
     /// <summary>Has a core report which tenants have no room.</summary>
     public void ReportFull(string core, params ushort[] tenants) =>
         Receive(core, EnvelopeContent.FullTenants, FullTenantsNotice.Build(tenants));
+
+    /// <summary>Has three cores report that they have all batches of the bulk stream.</summary>
+    public void ReleaseAll()
+    {
+        var next = Host.Source.NextSeq;
+        var status = new StreamStatus(1, Host.Source.Incarnation, next, next + (ulong)Domain.Protocol.Window, next - 1, default);
+        foreach (var core in Domain.Replicas.Take(3))
+            Receive(core.Id, EnvelopeContent.Status, StatusFrame.BuildForSource([status], canAgree: true));
+    }
 
     /// <summary>Passes on an envelope of a core.</summary>
     public void Receive(string core, EnvelopeContent content, byte[] body)
@@ -178,6 +199,7 @@ internal sealed class SharedEdge : IDisposable
         var text = $"{settings}\n{inputs}agents: [{{name: a, address: '127.0.0.1:1'}}]";
         var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", text, errors)!);
         Assert.Empty(errors.Items);
+        _inputs = [.. options.Inputs.Select(input => input.Name)];
         return new(options, Parts, Now);
     }
 

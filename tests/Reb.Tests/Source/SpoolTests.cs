@@ -304,6 +304,58 @@ public sealed class SpoolTests
         return spool.IsFull;
     }
 
+    [Fact]
+    public void A_quiet_spool_deletes_its_released_batches_after_three_minutes_and_then_rests()
+    {
+        var disk = new HostDisk();
+        var spool = Open(disk);
+        SourceMark[] marks = [new(7, 1)];
+        spool.Append(1, Initial(1, 100), 101, marks);
+        spool.Release(1);
+        var first = Assert.Single(disk.Files);
+        Turn(spool, disk, seconds: 0);
+        Turn(spool, disk, seconds: 179);
+        Assert.Equal([first], disk.Files);
+
+        Turn(spool, disk, seconds: 181);
+
+        Assert.NotEqual(first, Assert.Single(disk.Files));
+        Turn(spool, disk, seconds: 182);
+        Assert.Null(spool.Purges.NextDeadline);
+        var again = Open(disk.Reopened());
+        Assert.Equal((spool.Incarnation, 2UL, 1UL), (again.Incarnation, again.Oldest, again.Newest));
+        Assert.Equal(marks, again.DeletedMarks);
+    }
+
+    [Fact]
+    public void A_purge_keeps_open_parts_until_their_batch_is_released()
+    {
+        var disk = new HostDisk();
+        var spool = Open(disk);
+        Append(spool, 1);
+        spool.Release(1);
+        spool.AppendPart([1, 2, 3], 102);
+        var first = Assert.Single(disk.Files);
+        Assert.False(spool.Purges.Request(default, default));
+        Turn(spool, disk, seconds: 0);
+        Assert.Equal([first], disk.Files);
+        Assert.False(spool.Purges.Request(default, default));
+
+        Append(spool, 1);
+        spool.Release(2);
+        Turn(spool, disk, seconds: 1);
+
+        Assert.DoesNotContain(first, disk.Files);
+        Assert.True(spool.Purges.Request(default, default));
+    }
+
+    private static void Turn(Spool spool, HostDisk disk, int seconds)
+    {
+        spool.Purges.EndTurn(default(Instant).PlusMilliseconds(seconds * 1_000));
+        spool.EndTurn();
+        while (disk.Answer() is { } ticket) spool.OnSynced(ticket);
+    }
+
     private static void Append(Spool spool, int count, int length = 100)
     {
         for (; count > 0; count--) spool.Append(spool.Newest + 1, Initial(spool.Newest + 1, length), 100 + (long)spool.Newest + 1);

@@ -42,6 +42,9 @@ public static class RelpCommand
     /// <summary>Sends <c>VERSION BACKLOG</c> as a hint, which edges before release 0.3.0 ignore.</summary>
     public static void WriteStatus(IBufferWriter<byte> to, ReadOnlySpan<byte> status) => Write(to, 0, "status"u8, status);
 
+    /// <summary>Writes the hint with which an agent states that its queue has no message older than some seconds.</summary>
+    public static void WritePurged(IBufferWriter<byte> to, ReadOnlySpan<byte> seconds) => Write(to, 0, "purged"u8, seconds);
+
     /// <summary>Marks the next message with a hint. Only an edge that has granted the claim knows it.</summary>
     public static void WriteMark(IBufferWriter<byte> to, RelpMark mark)
     {

@@ -28,6 +28,9 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     /// <summary>Gets the agent's last <c>VERSION BACKLOG</c>; null if it has sent none.</summary>
     public string? AgentStatus => _reader.AgentStatus;
 
+    /// <summary>Gets the age in seconds that no message in the agent's queue exceeds, as it has last stated; null if it has not.</summary>
+    public int? PurgedSeconds => _reader.PurgedSeconds;
+
     /// <summary>Gets the number of its heartbeats so far.</summary>
     public long Heartbeats => _reader.Heartbeats;
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Massif.Events;
 
 namespace Massif.Get.Framing.Relp;
@@ -116,6 +117,9 @@ internal sealed class RelpReader(int limit)
     /// <summary>Gets the data of the last status hint of an agent; null before that.</summary>
     public string? AgentStatus { get; private set; }
 
+    /// <summary>Gets the seconds in the last <c>purged</c> hint of an agent; null before that.</summary>
+    public int? PurgedSeconds { get; private set; }
+
     /// <summary>Gets the number of heartbeats so far.</summary>
     public long Heartbeats { get; private set; }
 
@@ -211,7 +215,7 @@ internal sealed class RelpReader(int limit)
         if (_length > (isOpen ? OffersMax : limit)) return Fail(RelpFault.Oversize);
         if (isOpen) _offers = new byte[_length];
         if (IsHeartbeat && AgentName is null && _length <= AgentNameMax) _agentName = new byte[_length];
-        if (IsAgent && _length <= StatusMax && Command.SequenceEqual("status"u8)) _status = new byte[_length];
+        if (IsAgent && _length <= StatusMax && (Command.SequenceEqual("status"u8) || IsPurged)) _status = new byte[_length];
         if (IsPoll && _length <= PollMax) Poll = new byte[_length];
         (_part, _count) = (Part.Data, 0);
         return RelpStep.NeedMore;
@@ -231,7 +235,7 @@ internal sealed class RelpReader(int limit)
         if (Refusal() is not RelpFault.None and var fault) return Fail(fault);
         if (IsHeartbeat) EndHeartbeat();
         if (IsMark) _nextMark = RelpMark.Parse(_markHint.AsSpan(0, _length));
-        if (_status is not null) (AgentStatus, _status) = (EventText.Printable(_status), null);
+        if (_status is not null) EndStatus(_status);
         var isHint = _transaction == 0;
         if (!isHint) Transaction = _transaction;
         (_part, _count, _transaction) = (Part.Transaction, 0, 0);
@@ -243,6 +247,15 @@ internal sealed class RelpReader(int limit)
         if (!Command.SequenceEqual("close"u8)) return RelpStep.Unknown;
         _isOver = true;
         return RelpStep.Closed;
+    }
+
+    private bool IsPurged => Command.SequenceEqual("purged"u8);
+
+    private void EndStatus(byte[] status)
+    {
+        if (!IsPurged) AgentStatus = EventText.Printable(status);
+        else PurgedSeconds = int.TryParse(status, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? seconds : null;
+        _status = null;
     }
 
     private void EndHeartbeat()

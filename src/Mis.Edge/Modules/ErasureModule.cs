@@ -1,0 +1,70 @@
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Edge.Fleet;
+using Massif.Mis.Edge.Pairs;
+using Massif.Mis.Edge.Sources;
+using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
+using Massif.Reb.Protocol;
+using Massif.Reb.Source;
+
+namespace Massif.Mis.Edge.Modules;
+
+/// <summary>Deletes delivered events from the spools, and confirms that for itself and its agents when a core asks (R21).</summary>
+/// <remarks>An edge never learns what is erased. It deletes everything that it has had since before the erasure.</remarks>
+internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, SourceWatch sources, AgentInventory agents) : EdgeModule
+{
+    private const long MaxAgeMilliseconds = 50L * 366 * 86_400_000;
+
+    private SourceParts _parts = parts;
+    private Instant? _clearedAt;
+
+    /// <summary>Gets or sets what has the copies of the other machine's spools; null if the edge has one machine.</summary>
+    public PairHost? Pair { get; set; }
+
+    internal override Instant? NextDeadline =>
+        Schedules.Aggregate(default(Instant?), (earliest, schedule) => Instant.Earlier(earliest, schedule.NextDeadline));
+
+    private IEnumerable<PurgeSchedule> Schedules => streams.All.Select(stream => stream.Source.Purges).Concat(Pair?.Purges ?? []);
+
+    internal override void Register(EnvelopeHandlers handlers) =>
+        handlers.Add(EnvelopeContent.PurgeRequest, OnRequest, Feature.ErasedCopies);
+
+    internal override void ChangeDomain(SourceParts parts, Instant now) => _parts = parts;
+
+    internal override void EndTurn(EdgeReports reports, in ClockReading now)
+    {
+        foreach (var schedule in Schedules) schedule.EndTurn(now.Now);
+    }
+
+    private void OnRequest(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
+    {
+        if (ApiJson.TryRead<PurgeRequest>(body) is not { AgeMilliseconds: >= 0 and <= MaxAgeMilliseconds } request)
+        {
+            _parts.Counters.Of("massif_frames_refused_total{reason=\"malformed_status\"}").Add();
+            return;
+        }
+
+        var age = request.AgeMilliseconds * 1_000_000;
+        var decided = new Instant(now.Now.Nanoseconds - age);
+        if (_clearedAt is null || _clearedAt < decided) ClearOtherCopies(now.Now);
+        var isPurged = true;
+        foreach (var schedule in Schedules) isPurged &= schedule.Request(decided, now.Now);
+        var tenant = request.Tenant == _parts.Domain[_parts.Self].Tenant ? null : request.Tenant;
+        var missing = agents.ListUnpurged(tenant, (now.WallNanoseconds - age) / 1_000_000_000);
+        var response = new PurgeResponse(
+            request.Entry, from.Index, _parts.Machine ?? 0, isPurged && missing is not null, missing?.Count ?? 0,
+            [.. missing?.Take(PurgeResponse.MaxAgents) ?? []]);
+        streams.Bulk.Source.SendToReplicas(EnvelopeContent.PurgeResponse, Encoding.UTF8.GetBytes(ApiJson.Write(response)));
+    }
+
+    /// <summary>Deletes the samples of unparsed lines, and the spools that are damaged or have ended.</summary>
+    private void ClearOtherCopies(Instant now)
+    {
+        _clearedAt = now;
+        foreach (var source in sources.Tenants.SelectMany(tenant => tenant.List.All)) source.ClearSamples();
+        foreach (var stream in streams.All) stream.Source.DeleteOtherSpools();
+        Pair?.DeleteDamagedCopies();
+    }
+}

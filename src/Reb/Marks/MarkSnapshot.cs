@@ -1,0 +1,62 @@
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Storage.Marks;
+
+namespace Massif.Reb.Marks;
+
+/// <summary>The source marks of all edges at one cut, for a backup (R20).</summary>
+/// <param name="Streams">The marks of each stream, the least recently advanced first.</param>
+public sealed record MarkSnapshot(IReadOnlyList<(StreamId Stream, SourceMark[] Marks)> Streams)
+{
+    private const byte Version = 1;
+    private const int HeadBytes = sizeof(ushort) + 1 + sizeof(uint);
+
+    /// <summary>Gets the origin of the mark with which the cores tell an edge of the last restore of the domain.</summary>
+    public static UInt128 RestoreOrigin { get; } = SourceMark.OriginOf("domain restore", "");
+
+    /// <summary>Returns that mark.</summary>
+    /// <param name="epoch">The epoch that the restore began.</param>
+    /// <param name="hadMarks">Whether its backup had marks.</param>
+    public static SourceMark RestoreMarkOf(uint epoch, bool hadMarks) => new(RestoreOrigin, (2L * epoch) + (hadMarks ? 1 : 0));
+
+    /// <summary>Returns whether the number of that mark says that the backup had marks.</summary>
+    public static bool HadMarks(long number) => number % 2 == 1;
+
+    /// <summary>Reads a snapshot; null if it is malformed.</summary>
+    public static MarkSnapshot? Read(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes is not [Version, .. var rest]) return null;
+        var streams = new List<(StreamId, SourceMark[])>();
+        while (!rest.IsEmpty)
+        {
+            var reader = new WireReader(rest);
+            var source = reader.UInt16();
+            var streamClass = (StreamClass)reader.Byte();
+            var length = reader.UInt32();
+            if (!reader.Ok || !Enum.IsDefined(streamClass) || length > reader.Rest.Length) return null;
+            if (!MarkList.TryDecode(rest.Slice(HeadBytes, (int)length), out var marks)) return null;
+            streams.Add((new(source, streamClass), marks));
+            rest = rest[(HeadBytes + (int)length)..];
+        }
+
+        return new(streams);
+    }
+
+    /// <summary>Returns the bytes: a version, and for each stream its edge, its class, and the length and bytes of its marks.</summary>
+    public byte[] ToBytes()
+    {
+        var lists = Streams.Select(one => (one.Stream, Bytes: MarkList.Encode(one.Marks))).ToList();
+        var bytes = new byte[1 + lists.Sum(list => HeadBytes + list.Bytes.Length)];
+        var writer = new WireWriter(bytes);
+        writer.Byte(Version);
+        foreach (var list in lists)
+        {
+            writer.UInt16(list.Stream.Source);
+            writer.Byte((byte)list.Stream.Class);
+            writer.UInt32((uint)list.Bytes.Length);
+            writer.Bytes(list.Bytes);
+        }
+
+        return bytes;
+    }
+}

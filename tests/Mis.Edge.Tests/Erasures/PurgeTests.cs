@@ -1,0 +1,126 @@
+using System.Buffers;
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Get.Framing.Relp;
+using Massif.Mis.Edge.Agent;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Tests.Tenants;
+using Massif.Reb.Overlay;
+using Massif.Reb.Source;
+
+namespace Massif.Mis.Edge.Tests.Erasures;
+
+/// <summary>Edges and agents delete what they have delivered, and an edge confirms an erasure only after that (R21).</summary>
+public sealed class PurgeTests
+{
+    private const string Secret = "mallory";
+
+    [Fact]
+    public void An_edge_confirms_once_its_earlier_batches_are_released_and_deleted()
+    {
+        using var edge = new SharedEdge(level: FeatureLevels.Level5);
+        edge.Send(0, Secret);
+        edge.Pass(1_000);
+        var first = Assert.Single(edge.Disk.Files, file => file.StartsWith("spool_bulk", StringComparison.Ordinal));
+        const string Damaged = "spool_bulk_0000000000000001-0000000000000001.log";
+        edge.Disk.Append(Damaged, Encoding.ASCII.GetBytes(Secret));
+        Assert.NotEmpty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
+
+        Assert.False(Request(edge, age: 0).IsPurged);
+        edge.Pass(2_000);
+        Assert.False(Request(edge, age: 2_000).IsPurged);
+        Assert.Contains(first, edge.Disk.Files);
+        edge.ReleaseAll();
+
+        Assert.True(Request(edge, age: 2_000).IsPurged);
+        Assert.Empty(edge.Disk.Files.Intersect([first, Damaged]));
+        Assert.Empty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
+        Assert.False(Request(edge, age: 0).IsPurged);
+    }
+
+    [Fact]
+    public void An_edge_names_an_agent_until_its_heartbeat_confirms()
+    {
+        using var edge = new SharedEdge(level: FeatureLevels.Level5, settings: "relp: [{name: plain, address: '127.0.0.1:2'}]");
+        edge.Step(new(EdgeInputKind.Opened, Connection: 1, InputNumber: edge.NumberOf("plain"), Peer: SharedEdge.Peer));
+        var frames = new ArrayBufferWriter<byte>();
+        RelpCommand.WriteOpen(frames);
+        Beat("30"u8);
+        Assert.Equal(["web-1"], Request(edge, age: 20_000).Agents);
+
+        Beat("10"u8);
+
+        Assert.Empty(Request(edge, age: 20_000).Agents);
+
+        void Beat(ReadOnlySpan<byte> seconds)
+        {
+            RelpCommand.WritePurged(frames, seconds);
+            RelpCommand.WriteHeartbeat(frames, "web-1"u8);
+            edge.Step(new(EdgeInputKind.Chunk, Connection: 1, Bytes: frames.WrittenSpan.ToArray()));
+            frames.ResetWrittenCount();
+        }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_queue_deletes_what_is_acknowledged_and_keeps_the_rest(bool isRestarted)
+    {
+        var disk = new HostDisk();
+        var queue = new MessageQueue(disk, 1 << 24, 5);
+        var purges = new PurgeSchedule(queue, 30_000);
+        queue.Add(Encoding.ASCII.GetBytes(Secret));
+        Turn();
+        Assert.NotNull(queue.Read());
+        purges.Request(default, default);
+        Turn();
+        queue.Add("later"u8);
+        Turn();
+        Assert.Null(purges.PurgedBefore);
+        Assert.Contains(Secret, TextOf(disk), StringComparison.Ordinal);
+
+        queue.Acknowledge(2);
+        Turn();
+
+        Assert.NotNull(purges.PurgedBefore);
+        Assert.DoesNotContain(Secret, TextOf(disk), StringComparison.Ordinal);
+        if (isRestarted) queue = new(disk.Reopened(), 1 << 24, 5);
+        Assert.Equal("later"u8, Assert.Single(queue.Read()!.Messages).Span);
+        Assert.Equal(0, queue.Lost);
+
+        void Turn()
+        {
+            purges.EndTurn(default);
+            queue.EndTurn();
+            purges.EndTurn(default);
+            while (disk.Answer() is { } ticket)
+            {
+                queue.OnSynced(ticket);
+                purges.OnSynced(ticket);
+            }
+        }
+    }
+
+    private static string TextOf(HostDisk disk) => string.Concat(disk.Files.Select(file =>
+    {
+        var bytes = new byte[disk.LengthOf(file)];
+        disk.Read(file, 0, bytes);
+        return Encoding.ASCII.GetString(bytes);
+    }));
+
+    private static PurgeResponse Request(SharedEdge edge, long age)
+    {
+        edge.Links.Sent.Clear();
+        var request = new PurgeRequest(7, DomainTenant.DefaultName, age);
+        for (var path = 0; path < 3; path++) // Each response takes the next path, and only one is up.
+            edge.Receive("core1", EnvelopeContent.PurgeRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request)));
+        foreach (var (_, frame) in edge.Links.Sent)
+        {
+            if (Envelope.TryOpen(frame.Span, out var envelope) && envelope.Content == EnvelopeContent.PurgeResponse)
+                return ApiJson.TryRead<PurgeResponse>(envelope.Body)!;
+        }
+
+        throw new InvalidOperationException("The edge has not responded.");
+    }
+}
