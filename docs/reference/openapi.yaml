@@ -3211,6 +3211,34 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/backup/marks:
+    get:
+      operationId: getSnapshotMarks
+      summary: Download how far the edges had read their sources at a snapshot
+      parameters:
+      - name: sha256
+        in: query
+        required: true
+        description: Its SHA-256 in hex.
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/backup/share:
     get:
       operationId: getBackupShare
@@ -3364,6 +3392,32 @@ paths:
       requestBody:
         required: true
         description: The state.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/marks:
+    post:
+      operationId: restoreMarks
+      summary: Give a restored core the source marks
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The body of /v1/backup/marks. Empty if the backup has none.
         content:
           application/octet-stream: {}
       responses:
