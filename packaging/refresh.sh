@@ -29,7 +29,7 @@ status=$(limited curl --disable --globoff --silent --show-error --fail --locatio
 if [ "${name%.sigma}" != "$name" ]; then
   # With this extension, massif accepts only a complete ZIP or tar.gz archive.
   mv "$file" "$file.zip"
-  massif rules add sigma "$file.zip" --max-shrink "$shrink" --yes "$@" || fail "massif rules add sigma failed"
+  massif rules add sigma "$file.zip" --source "$name" --max-shrink "$shrink" --yes "$@" || fail "massif rules add sigma failed"
   exit
 fi
 

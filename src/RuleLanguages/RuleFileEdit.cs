@@ -7,21 +7,6 @@ public static class RuleFileEdit
 {
     private const int Indent = 2;
 
-    /// <summary>Returns the file with other rules of one origin; null after a mistake.</summary>
-    /// <param name="text">The file.</param>
-    /// <param name="prefix">How the ids of all rules of this origin begin, for example <c>sigma-</c>.</param>
-    /// <param name="note">A comment before the rules.</param>
-    /// <param name="rules">The rules as <see cref="RuleFileWriter.Items"/> returns them for two spaces.</param>
-    /// <param name="errors">Gets the mistakes.</param>
-    /// <param name="kept">The IDs of the rules of this origin that stay as they are.</param>
-    public static string? Replace(
-        string text, string prefix, string note, string rules, ConfigErrors errors, IReadOnlySet<string>? kept = null)
-    {
-        ArgumentNullException.ThrowIfNull(rules);
-        var added = rules.Length > 0 ? $"  # {note}\n{rules}" : "";
-        return Replace(text, id => id.StartsWith(prefix, StringComparison.Ordinal) && kept?.Contains(id) != true, added, errors);
-    }
-
     /// <summary>Returns the file without some of its rules, and with others at its end; null after a mistake.</summary>
     /// <param name="text">The file.</param>
     /// <param name="isReplaced">Returns whether the rule with this id goes. The comment right above it goes too.</param>

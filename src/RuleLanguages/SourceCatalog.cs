@@ -18,6 +18,9 @@ public sealed class SourceCatalog
     /// <summary>Gets the names of the datasets, in alphabetical order.</summary>
     public IEnumerable<string> Datasets => _fields.Keys.Order(StringComparer.Ordinal);
 
+    /// <summary>Returns whether an event can have a field whichever parser reads its message.</summary>
+    public static bool IsOfEveryEvent(string field) => OfEveryEvent.Contains(field);
+
     /// <summary>Adds fields of a dataset (<c>source.ip</c>, <c>labels.NAME</c>).</summary>
     public void Add(string dataset, IEnumerable<string> fields)
     {

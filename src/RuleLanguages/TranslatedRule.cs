@@ -27,6 +27,9 @@ public enum RuleState
 /// <param name="Definition">The rule in Massif's own language; null for one that is not active, or only a part of another rule.</param>
 public sealed record TranslatedRule(string File, string Title, string Source, RuleState State, string Reason, RuleDefinition? Definition)
 {
+    /// <summary>Gets the <see cref="RuleText.Origin"/> of its file.</summary>
+    public string Origin { get; init; } = "";
+
     /// <summary>Gets the datasets whose events it accepts, in alphabetical order; empty if that is not known.</summary>
     public IReadOnlyList<string> Datasets { get; init; } = [];
 

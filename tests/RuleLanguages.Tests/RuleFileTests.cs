@@ -87,7 +87,9 @@ public class RuleFileTests
     private static string Replace(string present, params RuleDefinition[] rules)
     {
         var errors = new ConfigErrors();
-        var text = RuleFileEdit.Replace(present, "sigma-", "Written by a test", RuleFileWriter.Items(rules), errors);
+        var items = RuleFileWriter.Items(rules);
+        var added = items.Length > 0 ? $"  # Written by a test\n{items}" : "";
+        var text = RuleFileEdit.Replace(present, id => id.StartsWith("sigma-", StringComparison.Ordinal), added, errors);
         Assert.True(errors.None, errors.None ? "" : errors.Items[0].ToString());
         return text!;
     }

@@ -27,7 +27,7 @@ public sealed class OssimTranslator(OssimPlugins plugins, IReadOnlyList<string> 
                     ? $"duplicates the ID of a directive in {seen[one.Id]}"
                     : entry.Error;
                 results.Add(entry.Directive is { } directive && error.Length == 0
-                    ? _translation.Translate(file.File, directive)
+                    ? _translation.Translate(file.File, directive) with { Origin = file.Origin }
                     : new(file.File, entry.Title, "", RuleState.NotUnderstood, error, null));
             }
         }

@@ -18,7 +18,8 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
     public IReadOnlyList<TranslatedRule> Translate(IEnumerable<RuleText> files)
     {
         ArgumentNullException.ThrowIfNull(files);
-        var documents = files.SelectMany(Read).ToList();
+        var read = files.SelectMany(Read, (file, document) => (file.Origin, Document: document)).ToList();
+        var documents = read.ConvertAll(one => one.Document);
         var rules = new RuleTranslation(catalog, pipelines, [.. documents.Select(document => document.Filter).OfType<SigmaFilter>()]);
         foreach (var document in documents.Where(document => document.Rule is not null)) rules.Translate(document);
         var correlations = new CorrelationTranslation(documents, rules);
@@ -38,7 +39,7 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
             document.Refuse(RuleState.NotUnderstood, $"duplicates the ID of a rule in {ids[definition.Id]}");
         }
 
-        return [.. documents.Select(document => document.Result)];
+        return [.. read.Select(one => one.Document.Result with { Origin = one.Origin })];
     }
 
     private static IEnumerable<SigmaDocument> Read(RuleText file)

@@ -61,6 +61,68 @@ public sealed class SigmaUpdateTests : OperatorCommands
     }
 
     [Fact]
+    public async Task An_import_replaces_only_the_rules_of_its_own_source()
+    {
+        var (vendor, ours) = (Path.Combine(Source, "vendor"), Path.Combine(Source, "ours"));
+        foreach (var id in new[] { "a", "b", "c" }) Write(id, directory: "vendor");
+        Write("d", directory: "ours");
+        File.Move(Path.Combine(ours, "d.yml"), Path.Combine(ours, "a.yml"));
+        await ImportAsync(0, "4 rules are added", vendor, ours);
+        await ImportAsync(0, "no decision was made", $"{ours}/");
+        File.Delete(Path.Combine(vendor, "b.yml"));
+        await ImportAsync(0, "1 removed", vendor);
+        Assert.Equal("sigma-a sigma-c sigma-d", Imported);
+
+        Write("d", "critical", directory: "vendor");
+        await ImportAsync(0, $"sigma-d: Rule d (it came from --source {ours})", vendor);
+        Assert.Equal(AlarmSeverity.Medium, Rule("d").Severity);
+
+        Write("a", "high", directory: "next");
+        await ImportAsync(0, "1 changed and 0 removed", Path.Combine(Source, "next"));
+        await ImportAsync(0, "1 removed", Path.Combine(Source, "next"), "--source", vendor);
+        Assert.Equal("sigma-a sigma-d", Imported);
+    }
+
+    [Fact]
+    public async Task A_rule_that_was_imported_without_a_source_stays_until_a_source_claims_it()
+    {
+        foreach (var id in new[] { "a", "b", "c" }) Write(id);
+        await ImportAsync(0, "3 rules are added", Source);
+        foreach (var id in new[] { "a", "b", "c" }) await EditAsync(id, $"-{Source}", "");
+        File.Delete(Path.Combine(Source, "rules", "a.yml"));
+        Write("b", "high");
+        await ImportAsync(0, "sigma-a: Rule a (not in the import, but its source is unknown)", Source);
+        Assert.Equal(AlarmSeverity.High, Rule("b").Severity);
+        File.Delete(Path.Combine(Source, "rules", "c.yml"));
+        await ImportAsync(0, "removed sigma-c", Source);
+        Assert.Equal("sigma-a sigma-b", Imported);
+    }
+
+    [Fact]
+    public async Task Directives_of_OSSIM_belong_to_their_file()
+    {
+        Write("a");
+        await ImportAsync(0, "1 rules are added", Source);
+        await AddAsync("vendor.xml", 1, 2);
+        await AddAsync("user.xml", 3);
+        Assert.Contains("no decision was made", await AddAsync("user.xml", 3), StringComparison.Ordinal);
+        await AddAsync("vendor.xml", 2);
+        Assert.Equal("ossim-2 ossim-3 sigma-a", Imported);
+
+        async Task<string> AddAsync(string name, params int[] ids)
+        {
+            var file = Path.Combine(DirectoryPath, name);
+            await File.WriteAllLinesAsync(file, ids.Select(id => $"""
+                <directive id="{id}" name="Guessing" priority="4"><rule plugin_id="4003" plugin_sid="1" reliability="1"><rules>
+                <rule plugin_id="4003" plugin_sid="7" from="1:SRC_IP" time_out="10" reliability="9"/></rules></rule></directive>
+                """));
+            var (code, output, error) = await DoAsync("rules", "add", "ossim", file, "--yes");
+            Assert.True(code == 0, error);
+            return output + error;
+        }
+    }
+
+    [Fact]
     public async Task Local_tuning_outlasts_updates()
     {
         foreach (var id in new[] { "a", "b", "c", "d", "e" }) Write(id);
@@ -93,21 +155,21 @@ public sealed class SigmaUpdateTests : OperatorCommands
     [Fact]
     public void A_reaction_is_kept_and_so_is_its_rule_if_the_update_contradicts_it()
     {
-        var first = ImportMerge.WithChecksums(
-            new() { Id = "sigma-a", Version = 1, Title = "A", Where = "exists source.ip", Key = ["source.ip"] });
+        var first = ImportMerge.WithOrigin(
+            new() { Id = "sigma-a", Version = 1, Title = "A", Where = "exists source.ip", Key = ["source.ip"] }, "hq");
         var text = $"rules:\n{RuleFileWriter.Items([first])}    reaction: {{deny: source.ip, for: 1h}}\n";
         var current = RuleFile.Parse("rules", text, new())!;
-        var renamed = new ImportMerge(current, "sigma-", [ImportMerge.WithChecksums(first with { Title = "B" })]);
+        var renamed = new ImportMerge(current, "sigma-", ["hq"], [ImportMerge.WithOrigin(first with { Title = "B" }, "hq")]);
         Assert.Equal(("B", "source.ip"), (renamed.Written[0].Title, renamed.Written[0].Reaction?.Deny));
-        var otherKey = new ImportMerge(current, "sigma-", [ImportMerge.WithChecksums(first with { Key = ["user.name"] })]);
-        Assert.Equal(["sigma-a"], otherKey.Untouched);
+        var otherKey = new ImportMerge(current, "sigma-", ["hq"], [ImportMerge.WithOrigin(first with { Key = ["user.name"] }, "hq")]);
+        Assert.Empty(otherKey.Replaced);
     }
 
     [Fact]
     public void A_domain_without_authors_gets_the_rules_without_them()
     {
         var rule = new RuleDefinition { Id = "a", Version = 1, Title = "A", Where = "exists source.ip", Key = ["source.ip"] };
-        var text = $"rules:\n{RuleFileWriter.Items([ImportMerge.WithChecksums(rule with { Author = "Ann" })])}";
+        var text = $"rules:\n{RuleFileWriter.Items([ImportMerge.WithOrigin(rule with { Author = "Ann" }, "hq")])}";
         Assert.Equal($"rules:\n{RuleFileWriter.Items([rule])}", RuleFileEdit.WithoutKeys(text, "author", "imported"));
     }
 

@@ -1,4 +1,5 @@
 using Massif.Admin;
+using Massif.Cep;
 using Massif.WebConsole.Rules.Pages;
 using Microsoft.Extensions.Time.Testing;
 
@@ -109,6 +110,15 @@ public sealed class RuleEditingTests
             new("windows.eventlog", "", "", "1", "Application", ""),
         ]);
         Assert.Equal(expected, new SourceCoverage(TestRuns.ChainOf(rule, Shipped), recent, new HashSet<string>()).OfRules()["a"]);
+    }
+
+    [Fact]
+    public void The_copy_of_an_imported_rule_belongs_to_no_source()
+    {
+        var rule = new RuleDefinition { Id = "sigma-a", Version = 1, Title = "A", Where = "exists source.ip", Key = ["source.ip"] };
+        var text = $"rules:\n{RuleLanguages.RuleFileWriter.Items([ImportMerge.WithOrigin(rule, "hq")])}";
+        var copy = RuleDraft.Read(RuleTemplate.CopyOf(text, rule.Id), Shipped.Set, null).Rule!;
+        Assert.Equal(("sigma-a-copy", ""), (copy.Id, ImportMerge.OriginOf(copy)));
     }
 
     [Theory]

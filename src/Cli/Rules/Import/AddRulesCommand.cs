@@ -21,7 +21,7 @@ internal static class AddRulesCommand
         var command = new Command(
             "add",
             "Add or update rules in the domain. A rule replaces the existing rule with the same ID; all other rules are kept. Sigma and " +
-            "OSSIM rules are translated and replace the rules previously imported from the same language.")
+            "OSSIM rules are translated and replace the rules previously imported from the same source.")
         {
             files, yes, domain, SigmaCommand.Create(), OssimCommand.Create(),
         };

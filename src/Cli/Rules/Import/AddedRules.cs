@@ -8,12 +8,18 @@ using static System.FormattableString;
 
 namespace Massif.Cli;
 
-/// <summary>Brings translated rules into a domain, in place of those that came from the same language before.</summary>
+/// <summary>Brings translated rules into a domain, in place of those that came from the same sources before.</summary>
 /// <param name="Prefix">How the ids of all rules from this language begin.</param>
-/// <param name="Rules">The rules.</param>
-internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> Rules)
+internal sealed record AddedRules(string Prefix)
 {
     private const int MaxListed = 20;
+    private const string Note = "  # Written by \"massif rules add\", which replaces the rules that came from the same source\n";
+
+    /// <summary>Gets the rules.</summary>
+    public IReadOnlyList<RuleDefinition> Rules { get; init; } = [];
+
+    /// <summary>Gets the names of the sources that were read.</summary>
+    public HashSet<string> Sources { get; init; } = [];
 
     /// <summary>Gets the percentage by which the source may have fewer rules than the domain has from it.</summary>
     public int MaxShrink { get; init; } = 100;
@@ -21,26 +27,24 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
     /// <summary>Gets how many further rules the source has, which the user has filtered out.</summary>
     public int Filtered { get; init; }
 
-    private string Note => $"Written by \"massif rules add\", which replaces all rules whose id begins with {Prefix}";
-
     /// <summary>Writes a rule file with only these rules, and comments after them.</summary>
     public void Write(string file, IEnumerable<string> comments) => File.WriteAllText(
         file,
-        $"rules:\n  # {Note}\n{RuleFileWriter.Items(Rules)}" + string.Concat(comments.Select(one => $"# {Output.Printable(one)}\n")));
+        $"rules:\n{Note}{RuleFileWriter.Items(Rules)}" + string.Concat(comments.Select(one => $"# {Output.Printable(one)}\n")));
 
     /// <summary>Shows what changes, asks, signs the rules and sends them. It makes no decision if nothing changes.</summary>
     public async Task ApplyAsync(DomainSession session, bool yes, CancellationToken cancel)
     {
         var present = await RuleOperations.ReadAsync(session, cancel);
         var before = LoadedRules.Parse(present);
-        var earlier = before.Rules.Count(rule => rule.Definition.Id.StartsWith(Prefix, StringComparison.Ordinal));
+        var merge = new ImportMerge(before, Prefix, Sources, RulesFor(session));
+        var earlier = merge.Earlier.Count;
         if (100L * (Rules.Count + Filtered) < (100L - MaxShrink) * earlier)
         {
             throw Failure.NotDone(
                 Invariant($"The imported rules would shrink from {earlier:N0} to {Rules.Count:N0} (--max-shrink). Nothing was changed."));
         }
 
-        var merge = new ImportMerge(before, Prefix, RulesFor(session));
         var next = FileWith(present, merge, merge.Written);
         if (!session.Has(Feature.RuleParts) && RuleUploads.CheckSize(next, out _) is not null)
         {
@@ -51,7 +55,7 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
         next = session.TenantRules?.With(next) ?? next;
         var after = LoadedRules.Parse(next, previous: before);
         var plan = RulePlan.Encode(before, after, next, session.Domain, out var errors) ?? throw Failure.NotDone(errors);
-        Explain(session, plan, merge, earlier);
+        Explain(session, plan, merge);
         if (plan.Changes.None && after.Rules.All(rule => before.Find(rule.Definition.Id)!.Definition.Imported == rule.Definition.Imported))
         {
             session.Say("Nothing has changed, so no decision was made.");
@@ -81,15 +85,16 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
     }
 
     /// <summary>Returns the present rule file with new rules in place of the earlier import.</summary>
-    private string FileWith(string present, ImportMerge merge, IEnumerable<RuleDefinition> written)
+    private static string FileWith(string present, ImportMerge merge, IEnumerable<RuleDefinition> written)
     {
-        var errors = new ConfigErrors();
-        return RuleFileEdit.Replace(present, Prefix, Note, RuleFileWriter.Items(written), errors, merge.Untouched)
+        var (errors, items) = (new ConfigErrors(), RuleFileWriter.Items(written));
+        return RuleFileEdit.Replace(present, merge.Replaced.Contains, items.Length > 0 ? Note + items : "", errors)
             ?? throw Failure.Of(errors.Items, FailureKind.NotDone);
     }
 
-    private void Explain(DomainSession session, RulePlan plan, ImportMerge merge, int earlier)
+    private void Explain(DomainSession session, RulePlan plan, ImportMerge merge)
     {
+        var earlier = plan.Before.Rules.Count(rule => rule.Definition.Id.StartsWith(Prefix, StringComparison.Ordinal));
         var (added, removed, changed) = plan.Changes;
         session.Say(
             Invariant($"Domain {session.Domain.Name}: {added.Count} rules are added, {changed.Count} changed ") +
@@ -101,5 +106,7 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
         List(session, "removed", removed.Select(rule => (rule, "")));
         List(session, "edited ", merge.Edited.Select(rule => (rule, " (your edits are kept)")));
         List(session, "kept   ", merge.Orphaned.Select(rule => (rule, " (not in the import, but you edited it or count its alarms)")));
+        List(session, "kept   ", merge.Foreign.Select(rule => (rule, $" (it came from --source {ImportMerge.OriginOf(rule)})")));
+        List(session, "kept   ", merge.WithoutSource.Select(rule => (rule, " (not in the import, but its source is unknown)")));
     }
 }

@@ -67,10 +67,10 @@ internal static class OssimCommand
             plugins = isOfEdge ? plugins.Before(added) : added.Before(plugins);
         }
 
-        var read = parse.GetValue(Files)!.Select(path => RuleFiles.Read(path, IsXml, errors)).ToList();
+        var read = parse.GetValue(Files)!.Select(path => ImportSources.Name(parse, path, RuleFiles.Read(path, IsXml, errors))).ToList();
         if (Report.Errors(errors.Items, parse) is { } code) return code;
         var rules = new OssimTranslator(plugins, home).Translate(read.SelectMany(one => one.Files));
-        return await TranslationResult.UseAsync(parse, Prefix, [.. rules, .. read.SelectMany(one => one.Broken)], maxShrink: 100, cancel);
+        return await TranslationResult.UseAsync(parse, new(Prefix), read, rules, cancel);
     }
 
     private static bool IsXml(string name) => Path.GetExtension(name).Equals(".xml", StringComparison.OrdinalIgnoreCase);

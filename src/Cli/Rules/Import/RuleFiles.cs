@@ -11,6 +11,9 @@ internal sealed record RuleFiles(IReadOnlyList<RuleText> Files, IReadOnlyList<Tr
     /// <summary>The size of the largest file that is read.</summary>
     public const long FileBytesMax = 4 * 1024 * 1024;
 
+    /// <summary>Gets the name of their source; empty if they have none.</summary>
+    public string Origin { get; init; } = "";
+
     /// <summary>Reads a directory with all below it, or a single file.</summary>
     /// <param name="path">The directory or file.</param>
     /// <param name="isRule">Returns whether a file with this name belongs to the rules.</param>

@@ -11,8 +11,6 @@ namespace Massif.Cli;
 /// <summary><c>massif rules add sigma</c>.</summary>
 internal static class SigmaCommand
 {
-    private const string Prefix = "sigma-";
-
     // A download that has lost more is probably broken. Directories are chosen by the user, who may well want only one of them.
     private const int ArchiveShrink = 50;
 
@@ -70,20 +68,17 @@ internal static class SigmaCommand
         var errors = new ConfigErrors();
         var pipelines = parse.GetValue(Pipelines)!.Select(file => ReadPipeline(file, errors)).OfType<SigmaPipeline>().ToList();
         var parsers = parse.GetValue(Parsers) is { } own ? ParserSet.Load(own, errors) : ParserSet.Standard;
-        var read = parse.GetValue(Rules)!.Select(directory => Read(directory, errors)).ToList();
+        var read = parse.GetValue(Rules)!.Select(path => ImportSources.Name(parse, path, Read(path, errors))).ToList();
         if (parse.GetValue(MaxShrink) > 100) errors.Add("--max-shrink", 0, "", "is not a percentage", "0 to 100");
         if (Report.Errors(errors.Items, parse) is { } code) return code;
 
         pipelines = [.. pipelines.OrderBy(pipeline => pipeline.Priority), SigmaPipeline.Standard];
         var translator = new SigmaTranslator(CatalogOf(parsers!), pipelines) { Selection = SigmaFilterOptions.Read(parse) };
-        var rules = translator.Translate(read.SelectMany(one => one.Files)).Select(WithChecksums)
-            .Concat(read.SelectMany(one => one.Broken)).ToList();
+        var rules = translator.Translate(read.SelectMany(one => one.Files));
         var maxShrink = parse.GetValue(MaxShrink) ?? (parse.GetValue(Rules)!.Any(RuleArchive.IsArchive) ? ArchiveShrink : 100);
-        return await TranslationResult.UseAsync(parse, Prefix, rules, maxShrink, cancel);
+        var import = new AddedRules(ImportMerge.SigmaPrefix) { MaxShrink = maxShrink };
+        return await TranslationResult.UseAsync(parse, import, read, rules, cancel);
     }
-
-    private static TranslatedRule WithChecksums(TranslatedRule rule) =>
-        rule.Definition is { } definition ? rule with { Definition = ImportMerge.WithChecksums(definition) } : rule;
 
     private static RuleFiles ReadArchive(string path, ConfigErrors errors)
     {

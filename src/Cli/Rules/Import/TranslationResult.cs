@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Domain;
 using Massif.RuleLanguages;
@@ -22,32 +23,37 @@ internal static class TranslationResult
     /// <summary>Adds the options for it to the command of a language.</summary>
     public static void AddOptions(Command command)
     {
-        foreach (Option option in new Option[] { Out, All, Json, StrictImport.Option, Yes }) command.Options.Add(option);
+        foreach (Option option in new Option[] { ImportSources.Option, Out, All, Json, StrictImport.Option, Yes })
+            command.Options.Add(option);
     }
 
     /// <summary>Reports what became of the rules, and writes them or brings them into the domain. Returns the exit code.</summary>
     /// <param name="parse">The command line.</param>
-    /// <param name="prefix">How the ids of all rules from this language begin.</param>
-    /// <param name="rules">The rules.</param>
-    /// <param name="maxShrink">The percentage by which the imported rules of a domain may shrink.</param>
+    /// <param name="import">The settings of the language.</param>
+    /// <param name="sources">The files of each source.</param>
+    /// <param name="translated">The rules of those that could be read.</param>
     /// <param name="cancel">Ends the command.</param>
     public static async Task<int> UseAsync(
-        ParseResult parse, string prefix, IReadOnlyList<TranslatedRule> rules, int maxShrink, CancellationToken cancel)
+        ParseResult parse, AddedRules import, List<RuleFiles> sources, IReadOnlyList<TranslatedRule> translated, CancellationToken cancel)
     {
+        List<TranslatedRule> rules = [.. translated, .. sources.SelectMany(one => one.Broken)];
+        import = import with { Sources = [.. sources.Select(one => one.Origin)] };
         if (!parse.GetValue(Json)) TranslationReport.Print(parse, rules, parse.GetValue(All));
-        var result = await Report.StepAsync(parse, () => ApplyAsync(parse, prefix, rules, maxShrink, cancel));
+        var result = await Report.StepAsync(parse, () => ApplyAsync(parse, import, rules, cancel));
         if (parse.GetValue(Json)) TranslationReport.PrintJson(parse, rules, parse.GetValue(All));
         return result;
     }
 
-    private static async Task ApplyAsync(
-        ParseResult parse, string prefix, IReadOnlyList<TranslatedRule> all, int maxShrink, CancellationToken cancel)
+    private static List<RuleDefinition> DefinitionsOf(IEnumerable<TranslatedRule> rules) =>
+        [.. rules.SelectMany(rule => rule.Definitions, (rule, definition) => ImportMerge.WithOrigin(definition, rule.Origin))];
+
+    private static async Task ApplyAsync(ParseResult parse, AddedRules import, List<TranslatedRule> all, CancellationToken cancel)
     {
         var inexact = all.Where(rule => rule.IsChanged || rule.State is not (RuleState.Active or RuleState.Filtered)).ToList();
         StrictImport.Check(parse, inexact.Count == 0);
-        var active = all.SelectMany(rule => rule.Definitions).ToList();
+        var active = DefinitionsOf(all);
         var error = parse.InvocationConfiguration.Error;
-        var (file, rules) = (parse.GetValue(Out), new AddedRules(prefix, active));
+        var (file, rules) = (parse.GetValue(Out), import with { Rules = active });
         if (file is null && WhyCheckedOnly(parse) is { } reason)
         {
             await error.WriteLineAsync($"Checked only: {reason}");
@@ -57,14 +63,14 @@ internal static class TranslationResult
         if (active.Count == 0)
         {
             // A wrong directory must not remove the rules that are there.
-            throw Failure.NotDone($"No rule is active, so nothing was changed. To remove earlier ones: massif rules rm '{prefix}*'");
+            throw Failure.NotDone($"No rule is active, so nothing was changed. To remove earlier ones: massif rules rm '{import.Prefix}*'");
         }
 
         if (file is null)
         {
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-            if (!session.Has(Feature.BoundedPatterns)) rules = WithoutCostly(parse, prefix, all);
-            rules = rules with { MaxShrink = maxShrink, Filtered = all.Count(rule => rule.State == RuleState.Filtered) };
+            if (!session.Has(Feature.BoundedPatterns)) rules = rules with { Rules = WithoutCostly(parse, all) };
+            rules = rules with { Filtered = all.Count(rule => rule.State == RuleState.Filtered) };
             await rules.ApplyAsync(session, parse.GetValue(Yes), cancel);
             return;
         }
@@ -81,13 +87,13 @@ internal static class TranslationResult
     }
 
     /// <summary>Leaves out the rules for which cores without fuel would reject the whole import.</summary>
-    private static AddedRules WithoutCostly(ParseResult parse, string prefix, IReadOnlyList<TranslatedRule> all)
+    private static List<RuleDefinition> WithoutCostly(ParseResult parse, List<TranslatedRule> all)
     {
         var costly = all.Where(rule => rule.Definitions.Any(one => CostlyExpressions.ErrorIn(one) is not null)).ToList();
         StrictImport.Check(parse, costly.Count == 0);
         var reason = Feature.BoundedPatterns.UpgradeMessage("its costly regular expression requires");
         foreach (var rule in costly) parse.InvocationConfiguration.Error.WriteLine(Output.Printable($"Left out: {rule.File}: {reason}"));
-        return new(prefix, [.. all.Except(costly).SelectMany(rule => rule.Definitions)]);
+        return DefinitionsOf(all.Except(costly));
     }
 
     private static string? WhyCheckedOnly(ParseResult parse)

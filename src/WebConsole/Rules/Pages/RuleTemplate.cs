@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.RuleLanguages;
 
 namespace Massif.WebConsole.Rules.Pages;
 
@@ -27,6 +28,7 @@ internal static class RuleTemplate
 
         """;
 
-    /// <summary>Returns the text of a rule with another ID.</summary>
-    public static string CopyOf(string source, string id) => Regex.Replace(source, $"(?<=\\bid: ['\"]?){Regex.Escape(id)}", "$0-copy");
+    /// <summary>Returns the text of a rule with another ID. No import has supplied the copy, so none removes it.</summary>
+    public static string CopyOf(string source, string id) =>
+        Regex.Replace(RuleFileEdit.WithoutKeys(source, "imported"), $"(?<=\\bid: ['\"]?){Regex.Escape(id)}", "$0-copy");
 }
