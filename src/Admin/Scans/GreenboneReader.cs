@@ -6,6 +6,9 @@ namespace Massif.Admin;
 /// <summary>Reads the XML report of Greenbone (OpenVAS), as downloaded or as the response to <c>get_reports</c>.</summary>
 internal sealed class GreenboneReader
 {
+    /// <summary>A part of the title of the result that reports a login.</summary>
+    public const string LoginTitle = "Login Successful For Authenticated Checks";
+
     private readonly ScanReport _report = new("greenbone");
     private int _results;
     private bool _hasResults, _isDiscovery;
@@ -26,6 +29,9 @@ internal sealed class GreenboneReader
     // 443/tcp, general/tcp, or in old versions https (443/tcp)
     private static (string Protocol, int Port) PlaceOf(string text) =>
         text.TrimEnd(')').Split('(', '/') is [.., var port, var protocol] ? (protocol, PortOf(port)) : ("", 0);
+
+    private static void AddFailure(ReportedHost host, XElement? test) =>
+        host.FailedChecks.Add(Clean(test.Child("name"), ScanReport.TitleMax));
 
     private void ReadReport(ScanXml xml)
     {
@@ -75,6 +81,7 @@ internal sealed class GreenboneReader
         host.AddName(result.Element("host").Child("hostname"));
         _report.AddPort(host, at.Protocol, at.Port);
         var score = NumberOf(FirstOf(result.Child("severity"), test.Child("cvss_base")));
+        if (score < -1) AddFailure(host, test);
         if (score <= 0 || test is null)
         {
             _report.Skip(score switch { -1 => "false positives", 0 => "informational results", _ => "checks that failed or timed out" });
@@ -95,7 +102,11 @@ internal sealed class GreenboneReader
         var host = _report.Host(element.Child("ip"));
         host.Time = TimeOf(element.Child("end"));
         if (element.Child("start") != "" && element.Child("end") == "") host.SkipReason = ReportedHost.Unfinished;
-        foreach (var (name, value) in element.Elements("detail").Select(detail => (detail.Child("name"), detail.Child("value"))))
+        var details = element.Elements("detail").Select(detail => (Name: detail.Child("name"), Value: detail.Child("value"))).ToList();
+        // A login to Samba does not let the checks of a Linux host run.
+        host.HasLogin = details.Exists(one => one.Name is "Auth-SSH-Success" or "Auth-ESXi-Success")
+            || (details.Exists(one => one.Name == "Auth-SMB-Success") && !details.Exists(one => one.Name == "Auth-SSH-Failure"));
+        foreach (var (name, value) in details)
         {
             if (name == "hostname") host.AddName(value);
             if (name == "Host dead") host.SkipReason = ReportedHost.Down;
@@ -108,7 +119,12 @@ internal sealed class GreenboneReader
     {
         var text = error.Child("description");
         if (text.Mentions("host") && (text.Mentions("dead") || text.Mentions("timeout") || text.Mentions("timed out")))
+        {
             _report.Host(error.Child("host")).SkipReason = ReportedHost.Unfinished;
-        else _report.Skip("checks that failed or timed out");
+            return;
+        }
+
+        _report.Skip("checks that failed or timed out");
+        if (_report.Find(error.Child("host")) is { } host) AddFailure(host, error.Element("nvt"));
     }
 }

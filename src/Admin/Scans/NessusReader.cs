@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using static Massif.Admin.ScanText;
 
@@ -9,12 +10,23 @@ internal sealed class NessusReader
     public const string PingPlugin = "10180", SummaryPlugin = "19506";
 
     private static readonly string[] CvssVersions = ["cvss3", "cvss4", "cvss"];
+    private static readonly Regex PortRange = new(@"^Port range : ([0-9][0-9, -]*)\r?$", RegexOptions.Multiline);
 
     private readonly ScanReport _report = new("nessus");
 
     /// <summary>Returns whether a result shows that vulnerability checks ran.</summary>
     public static bool Assesses(string plugin, string family) =>
         plugin is not (PingPlugin or SummaryPlugin) && family is not ("Port scanners" or "Settings" or "Policy Compliance");
+
+    /// <summary>Reads from the output of <see cref="SummaryPlugin"/> whether Nessus logged in, and which ports it probed.</summary>
+    public static void ReadSummary(ScanReport report, ReportedHost host, string output)
+    {
+        host.HasLogin |= output.Mentions("Credentialed checks : yes");
+        if (report.Covers is not null || PortRange.Match(output) is not { Success: true } match) return;
+        var ranges = match.Groups[1].Value.Split(',').Select(range => range.Split('-', StringSplitOptions.TrimEntries))
+            .Select(ends => (First: PortOf(ends[0]), Last: PortOf(ends[^1]))).ToList();
+        report.Covers = (_, port) => ranges.Exists(range => range.First <= port && port <= range.Last);
+    }
 
     public ScanReport Read(ScanXml xml)
     {
@@ -39,6 +51,7 @@ internal sealed class NessusReader
         host.Time = TimeOf(Tag("HOST_END_TIMESTAMP")) ?? TimeOf(Tag("HOST_END"));
         if (Tag("HOST_START") + Tag("HOST_START_TIMESTAMP") != "" && Tag("HOST_END") + Tag("HOST_END_TIMESTAMP") == "")
             host.SkipReason ??= ReportedHost.Unfinished;
+        host.HasLogin |= Tag("Credentialed_Scan").Mentions("true");
         if (Tag("policy-used").Mentions("discovery")) _report.MarkDiscovery(host);
 
         string Tag(string key) => tags.GetValueOrDefault(key, "");
@@ -54,6 +67,7 @@ internal sealed class NessusReader
         var at = (Protocol: item.Attr("protocol"), Port: isLocal ? 0 : PortOf(item.Attr("port")));
         _report.AddPort(host, at.Protocol, at.Port, item.Attr("svc_name"));
         if (plugin == PingPlugin && item.Child("plugin_output").Mentions("as dead")) host.SkipReason = ReportedHost.Down;
+        if (plugin == SummaryPlugin) ReadSummary(_report, host, item.Element("plugin_output")?.Value ?? "");
         host.IsAssessed |= Assesses(plugin, family);
         if (family == "Policy Compliance" || item.Attr("severity") == "0")
         {

@@ -78,8 +78,11 @@ internal sealed class ScanCsv(string scanner)
             "" when score == 0 => "informational results",
             _ => (score ?? ScoreOf(risk)) is null ? throw new FormatException($"line {line} has no known severity or CVSS score") : null,
         };
-        if (id == NessusReader.PingPlugin && Cell("pluginoutput", "plugintext", "output").Mentions("as dead"))
-            host.SkipReason = ReportedHost.Down;
+        var output = Cell("pluginoutput", "plugintext", "output");
+        if (id == NessusReader.PingPlugin && output.Mentions("as dead")) host.SkipReason = ReportedHost.Down;
+        if (id == NessusReader.SummaryPlugin) NessusReader.ReadSummary(_report, host, output);
+        host.HasLogin |= title.Mentions(GreenboneReader.LoginTitle);
+        if (risk == "ERROR") host.FailedChecks.Add(Clean(title, ScanReport.TitleMax));
         host.IsAssessed |= skipped != "compliance results" && !title.Mentions("scanner")
             && NessusReader.Assesses(id, Cell("pluginfamily", "family"));
         if (Cell("taskname").Mentions("discovery")) _report.MarkDiscovery(host);

@@ -69,6 +69,9 @@ internal sealed class ScanReport(string scanner)
         return host;
     }
 
+    /// <summary>Returns the host with an address; null if the report has none.</summary>
+    public ReportedHost? Find(string address) => IpAddress.TryParse(address, out var parsed) ? _hosts.GetValueOrDefault($"{parsed}") : null;
+
     public void AddPort(ReportedHost host, string protocol, int port, string service = "")
     {
         if (port == 0) return;
@@ -144,11 +147,23 @@ internal sealed class ScanReport(string scanner)
 
         if (Scans.Count == 0)
             throw new FormatException("it has no completely scanned host" + (Skipped.Count > 0 ? $" ({SkippedText})" : ""));
-        if (scanner is "greenbone" or "nessus" && Scans.Exists(scan => scan.IsAssessed) && _definitions.Count == 0)
+        if (scanner is not ("greenbone" or "nessus")) return;
+        Covers ??= (_, _) => true;
+        Rechecks = HasRechecked;
+        if (Scans.Exists(scan => scan.IsAssessed) && _definitions.Count == 0)
             Warnings.Add("the report has no findings, so its hosts count as clean; a scan without vulnerability checks needs --ports-only");
     }
 
     private static FormatException TooMuch() => new("it has more hosts or findings than the inventory can hold");
+
+    /// <summary>Returns whether a scanner that lists only positive results has run the check behind an earlier finding again.</summary>
+    /// <remarks>The inventory does not record which findings needed a login. Those that did have no port.</remarks>
+    private bool HasRechecked(HostScan scan, Analysis.Inventory.Finding old)
+    {
+        var host = Host(scan.Host);
+        var hasRun = old.Port == 0 ? host.HasLogin : Covers?.Invoke(old.Protocol, old.Port) != false;
+        return (hasRun && !host.FailedChecks.Contains(old.Vulnerability.Title)) || host.IsFoundAgain(old);
+    }
 }
 
 /// <summary>A host while its report is being read.</summary>
@@ -157,6 +172,8 @@ internal sealed class ReportedHost(IpAddress? address)
     public const string Down = "hosts that were down or did not respond", Unfinished = "hosts that timed out or were not finished";
 
     private const int NamesMax = 16;
+
+    private HashSet<(string Id, string Protocol, int Port)>? _found;
 
     public IpAddress? Address => address;
 
@@ -173,9 +190,20 @@ internal sealed class ReportedHost(IpAddress? address)
     /// <summary>Gets or sets whether vulnerability checks ran, so that having no findings means something.</summary>
     public bool IsAssessed { get; set; }
 
+    /// <summary>Gets or sets whether the report shows that the scanner logged in, so that its local checks ran.</summary>
+    public bool HasLogin { get; set; }
+
+    /// <summary>Gets the titles of the checks that failed or timed out.</summary>
+    public HashSet<string> FailedChecks { get; } = [];
+
     public string? SkipReason { get; set; }
 
     public bool HasMoreNames { get; private set; }
+
+    /// <summary>Returns whether the complete report has an earlier finding, perhaps with another title or score.</summary>
+    public bool IsFoundAgain(Analysis.Inventory.Finding old) =>
+        (_found ??= [.. Findings.Select(one => (one.Vulnerability.Id, one.Protocol, one.Port))])
+        .Contains((old.Vulnerability.Id, old.Protocol, old.Port));
 
     public void AddName(string name)
     {

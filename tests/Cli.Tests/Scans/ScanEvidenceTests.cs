@@ -25,6 +25,45 @@ public sealed class ScanEvidenceTests : IDisposable
     }
 
     [Fact]
+    public void A_Nessus_finding_stays_until_its_check_runs_again()
+    {
+        const string Remote = "<ReportItem port='8443' protocol='tcp' severity='3' pluginID='1'/>";
+        const string Local = "<ReportItem port='22' severity='3' pluginID='2'><plugin_type>local</plugin_type></ReportItem>";
+        Import(Scan(1, "true", "default", Remote + Local));
+        Assert.Equal("kept 2, removed ", Import(Scan(2, "false", "22,80-1024", "")));
+        Assert.Equal("kept 1, removed nessus:1", Import(Scan(3, "false", "default", "")));
+        Assert.Equal("kept 0, removed nessus:2", Import(Scan(4, "true", "default", "")));
+
+        static string Scan(int day, string hasLogin, string ports, string items) => $"""
+            <NessusClientData_v2><Report><ReportHost name="10.0.0.1"><HostProperties><tag name="Credentialed_Scan">{hasLogin}</tag>
+            <tag name="HOST_END_TIMESTAMP">{1748851200 + (day * 86_400)}</tag></HostProperties><ReportItem severity="0" pluginID="3"/>
+            <ReportItem severity="0" pluginID="19506"><plugin_output>Scan type : Normal
+            Port range : {ports}
+            </plugin_output></ReportItem>{items}</ReportHost></Report></NessusClientData_v2>
+            """;
+    }
+
+    [Fact]
+    public void A_Greenbone_finding_stays_until_its_check_runs_again()
+    {
+        const string Error = "<error><host>10.0.0.1</host><description>NVT timed out</description><nvt><name>tls</name></nvt></error>";
+        Import(Scan(1, "Auth-SSH-Success", Result("tls", "443/tcp", 5) + Result("sudo", "general/tcp", 7)));
+        Assert.Equal("kept 2, removed ", Import(Scan(2, "Auth-SSH-Failure", Result("log", "443/tcp", 0), Error)));
+        Assert.Equal("kept 1, removed greenbone:tls", Import(Scan(3, "OS", Result("log", "443/tcp", 0))));
+        Assert.Equal("kept 0, removed ", Import(Scan(4, "OS", Result("sudo", "general/tcp", 8))));
+        Assert.Equal("kept 0, removed greenbone:sudo", Import(Scan(5, "Auth-SSH-Success", "")));
+
+        static string Result(string name, string port, int score) =>
+            $"<result><host>10.0.0.1</host><port>{port}</port><severity>{score}</severity>"
+            + $"<nvt oid='{name}'><name>{name}</name></nvt></result>";
+
+        static string Scan(int day, string detail, string results, string errors = "") => $"""
+            <report><results>{results}</results><host><ip>10.0.0.1</ip><end>2025-06-0{day}T09:00:00Z</end>
+            <detail><name>{detail}</name></detail></host><errors>{errors}</errors></report>
+            """;
+    }
+
+    [Fact]
     public void A_host_with_a_failed_script_is_not_clean() =>
         Assert.False(Read(Nmap(Failed + Verdict("b", "NOT VULNERABLE"))).Scans[0].IsAssessed);
 
