@@ -24,7 +24,13 @@ internal sealed record DemoProof(string Kind, string Id, string File, string Pol
     {
         using var client = new VotingClient(options);
         var ledger = new LedgerClient(client, domain.Domain);
-        var (proof, _) = await ledger.ProveAsync(alarm ?? await NewestEventAsync(ledger, cancel), cancel);
+        var (proof, proven) = await ledger.ProveAsync(alarm ?? await NewestEventAsync(ledger, cancel), cancel);
+        if (proven.OtherEvents > 0)
+        {
+            proof = await ledger.GetStatementAsync(proof, proven, cancel)
+                ?? throw new LedgerGapException("fewer than f + 1 cores signed the event's statement");
+        }
+
         var (proofFile, policyFile) = (outputs.Proof, outputs.Policy);
         await System.IO.File.WriteAllTextAsync(proofFile, proof.ToString(), cancel);
         await System.IO.File.WriteAllTextAsync(policyFile, DomainPolicy.TextOf(domain.Domain, proof.Checkpoint.Head.Origin), cancel);

@@ -37,8 +37,7 @@ internal sealed class LedgerProveCommand
     private readonly Option<string> _form = new("--form")
     {
         Description = "For an event outside a ledger channel: a statement of that event, which f + 1 cores sign, or its whole batch, " +
-            "which holders and witnesses cover too. Default: statement from feature level 3, unless --policy needs the batch, or the " +
-            "domain has holders and no --policy is given.",
+            "which holders and witnesses cover too, and which discloses the batch's other events. Default: statement.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -80,6 +79,16 @@ internal sealed class LedgerProveCommand
             .Select(one => one.Id),
     ];
 
+    // After a start or a restore, some cores are still checking their copies.
+    private static async Task<Proof?> AwaitStatementAsync(LedgerClient ledger, Proof proof, ProvenEntry entry, CancellationToken cancel)
+    {
+        for (var began = TimeProvider.System.GetTimestamp(); ; await Task.Delay(Pause, cancel))
+        {
+            var stated = await ledger.GetStatementAsync(proof, entry, cancel);
+            if (stated is not null || TimeProvider.System.GetElapsedTime(began) >= WaitDefault) return stated;
+        }
+    }
+
     private async Task<(Proof Proof, int OtherEvents)?> FindAsync(
         ParseResult parse, LedgerSession session, Policy? policy, CancellationToken cancel)
     {
@@ -94,15 +103,15 @@ internal sealed class LedgerProveCommand
 
         if (await session.ResolveAsync(AlarmChoice.WithoutTenant(parse.GetValue(_id)!), cancel) is not { } full) return null;
         var (proof, entry) = await ledger.ProveAsync(full, cancel);
-        var (form, domain) = (parse.GetValue(_form), session.Session.Domain);
-        // Without --policy, that of the recipient may require the holders.
-        var isDefault = domain.Has(Feature.EventStatements) && (policy is not null || DomainPolicy.HoldersOf(domain).Count == 0);
-        if (proof.Data.Sealed is null || form == LedgerApi.BatchForm || (form is null && !isDefault)) return (proof, entry.OtherEvents);
-        var stated = await ledger.GetStatementAsync(proof, entry, cancel);
+        var form = parse.GetValue(_form);
+        if (proof.Data.Sealed is null || form == LedgerApi.BatchForm) return (proof, entry.OtherEvents);
+        var stated = await AwaitStatementAsync(ledger, proof, entry, cancel);
         var error = stated is null ? "fewer than f + 1 cores signed the event's statement; --form batch needs the event on only one"
             : policy is null ? null : EventStatement.Check(stated, policy);
         if (error is null) return (stated!, 0);
-        return form is null ? (proof, entry.OtherEvents) : throw new LedgerGapException($"no proof was written, because {error}.");
+        if (form is null && entry.OtherEvents == 0) return (proof, 0);
+        throw new LedgerGapException(
+            Invariant($"no proof was written, because {error}. The batch would disclose other events: {entry.OtherEvents}."));
     }
 
     private async Task<int> FromCoresAsync(ParseResult parse, LedgerSession ledger, Policy? policy, CancellationToken cancel)
@@ -127,7 +136,8 @@ internal sealed class LedgerProveCommand
         SayNames("Witnessed by", [.. witnesses]);
         if (Lack() is { } lack) throw new LedgerGapException($"no proof was written, because {lack}; see: massif ledger status");
         if (otherEvents > 0)
-            ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {otherEvents}. See --form."));
+            ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {otherEvents}."));
+        if (proof.Data.Statement is not null && holders.Count > 0) ledger.Session.Say($"{EventStatement.NotCosigned}.");
         return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), proof.ToString(), cancel);
 
         string? Lack() => policy is not null ? policy.Check(proof.Checkpoint)

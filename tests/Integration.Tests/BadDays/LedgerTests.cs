@@ -120,7 +120,7 @@ public sealed class LedgerTests : IAsyncLifetime
 
         // Holders that have never run do not affect the default policy.
         await It.RunAsync("ledger", "policy", "--out", It.At("policy"));
-        await ProveAsync(eventId);
+        Assert.Contains("stated by the cores", await ProveAsync(eventId), StringComparison.Ordinal);
         await It.RunAsync("ledger", "policy", "--holders", "--out", It.At("policy"));
         Assert.Contains("0 of the 2 required cosignatures of Holders", (await VerifyAsync("proof")).Error, StringComparison.Ordinal);
         Assert.Equal(1, (await It.TryAsync("ledger", "prove", eventId, "--wait", "1s")).Code);
@@ -130,7 +130,10 @@ public sealed class LedgerTests : IAsyncLifetime
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("later", 1));
         await It.DeliveredAsync("later", 1, It.Cores);
         Assert.Equal(0, (await InProcess.RunAsync(KeepOf("court"))).Code);
-        Assert.Contains("bank, court", await ProveAsync(eventId), StringComparison.Ordinal);
+        Assert.Contains("bank, court", await ProveAsync(eventId, "--form", "batch"), StringComparison.Ordinal);
+        var (code, written, _) = await It.TryAsync("ledger", "prove", eventId, "--policy", It.At("policy"));
+        var others = code != 0 ? 0 : Ledger.ProofVerifier.Verify(Ledger.Proof.Parse(written), await ReadPolicyAsync()).OtherEvents;
+        Assert.Equal(0, others); // A policy that needs the batch gets it only if the event is alone there.
         await It.RunAsync("ledger", "prove", eventId, "--form", "statement", "--out", It.At("stated"));
         Assert.Contains("--form batch", (await VerifyAsync("stated")).Error, StringComparison.Ordinal);
         Assert.Matches(@"\nbank +\d+ +\d+ s ago +0 +0 +0 +all", (await It.TryAsync("ledger", "status")).Output);
@@ -183,13 +186,15 @@ public sealed class LedgerTests : IAsyncLifetime
         return [.. lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
     }
 
-    private async Task<string> ProveAsync(string id)
+    private async Task<string> ProveAsync(string id, params string[] options)
     {
-        await It.RunAsync("ledger", "prove", id, "--out", It.At("proof"));
+        await It.RunAsync(["ledger", "prove", id, "--out", It.At("proof"), .. options]);
         var (code, output, error) = await VerifyAsync("proof");
         Assert.True(code == 0, error);
         return output;
     }
+
+    private async Task<Ledger.Policy> ReadPolicyAsync() => Ledger.Policy.Parse(await File.ReadAllTextAsync(It.At("policy")));
 
     private Task<(int Code, string Output, string Error)> VerifyAsync(string file) =>
         InProcess.RunAsync(["verify", It.At(file), "--policy", It.At("policy")]);

@@ -133,7 +133,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         string[] strict = ["verify", It.At("new"), "--policy", It.At("strict"), .. chain];
         Assert.Contains("cosignatures of Holders", (await InProcess.RunAsync(strict)).Error, StringComparison.Ordinal);
         await SucceedsAsync("ledger", "keep", It.At("copy"), "--once", "--domain", holder);
-        await RunAsync("ledger", "prove", id, "--out", It.At("new"));
+        await RunAsync("ledger", "prove", id, "--form", "batch", "--out", It.At("new"));
         await SucceedsAsync(strict);
     }
 
