@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
@@ -39,7 +40,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     private const string WithdrawnCause = "cause.prediction_withdrawn";
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.AsciiApi)
-        .With<StoredTriage>("time change exception_next -signed cases exceptions")
+        .With<StoredTriage>("time change exception_next -signed cases exceptions evicted_until")
         .With<AlarmCase>("alarm change state since closed_until verdict assignee snoozed_until notes notes_omitted")
         .With<AlarmState>("open acknowledged closed snoozed")
         .With<AlarmVerdict>("true_positive false_positive benign")
@@ -53,8 +54,9 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     private readonly SortedDictionary<long, KeptTriage> _byChange = [];
     private readonly SortedSet<long> _withdrawn = []; // The changes of cases that hold nothing but a withdrawal.
     private readonly List<KeptException> _exceptions = [];
-    private readonly bool _hasCodes, _keepsEnded;
+    private readonly bool _hasCodes, _keepsEnded, _evictsClosed;
     private DateTimeOffset _now;
+    private DateTimeOffset? _evictedUntil; // When the latest alarm was closed that has been evicted with its case.
     private long _change;
     private long _exceptionNext = 1;
     private long _bytes;
@@ -70,6 +72,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
         _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
         _keepsEnded = domain?.Has(Feature.TimeReset) is not false;
+        _evictsClosed = domain?.Has(Feature.LastingTriage) is not false;
         Tenant = domain?.Tenant ?? DomainTenant.Default;
         Store = new(alarmsKept, Tenant.Scale(AlarmStore.BytesDefault)) { IsInWork = IsInWork };
     }
@@ -109,6 +112,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     /// <inheritdoc />
     public void ResetTime(TimeReset reset)
     {
+        if (_evictedUntil > _now) _evictedUntil = _now;
         if (_exceptions.Count > 0) _change++; // Those that the wrong time has passed hold again.
         for (var i = 0; i < _exceptions.Count; i++)
         {
@@ -147,8 +151,8 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         [.. _exceptions.Where(one => !_keepsEnded || !IsOld(one))]);
 
     /// <summary>
-    /// Takes a revision of an alarm, in the order of the cores. Returns false if an exception holds it back. It reopens a closed alarm if
-    /// the attack went on after that, and after the time until which it stays closed whatever comes.
+    /// Takes a revision of an alarm, in the order of the cores. Returns false if an exception holds it back, or if it would bring back
+    /// an evicted alarm. It reopens a closed alarm if the attack went on after that, and after the time until which it stays closed.
     /// </summary>
     public bool Takes(Alarm alarm)
     {
@@ -161,6 +165,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
             return false;
         }
 
+        if (IsLateRevisionOfEvicted(alarm)) return false;
         if (_byAlarm.Count == 0 || Find(alarm.Id.ToString()) is not { State: AlarmState.Closed } closed) return true;
         if (TimeOf(alarm.Last) <= (closed.ClosedUntil ?? closed.Since)) return true; // The revision only tells what was before.
         var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.fired_again"), Cause = Change.Of("cause.fired_again") };
@@ -250,7 +255,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         if (_change == 0) return;
         var exceptions = _exceptions.ConvertAll(one => new StoredException(new(Json.Parts.ToBytes(one.Exception)), one.Held, one.LastHeld));
         Json.Write(destination, new StoredTriage(
-            _now, _change, _exceptionNext, Level1Signed, [.. _byChange.Values.Select(one => one.Stored)], exceptions));
+            _now, _change, _exceptionNext, Level1Signed, [.. _byChange.Values.Select(one => one.Stored)], exceptions, _evictedUntil));
     }
 
     /// <inheritdoc />
@@ -258,7 +263,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     {
         var stored = state.IsEmpty ? new(default, 0, 1, null, [], []) : json.Read<StoredTriage>(state);
         Clear();
-        (_now, _change, _exceptionNext) = (stored.Time, stored.Change, stored.ExceptionNext);
+        (_now, _change, _exceptionNext, _evictedUntil) = (stored.Time, stored.Change, stored.ExceptionNext, stored.EvictedUntil);
         foreach (var (signer, seconds) in stored.Signed ?? []) Level1Signed.Add(signer, seconds);
         foreach (var one in stored.Cases) Put(json.Parts.Read<AlarmCase>(one.Utf8.Span));
         foreach (var (exception, held, last) in stored.Exceptions)
@@ -336,15 +341,34 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
             // Senders can cause any number of withdrawals, so those go before the work of people.
             var old = _withdrawn.Count > 0
                 ? _byChange[_withdrawn.Min]
-                : _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Value.State == AlarmState.Closed) ?? _byChange.Values.First();
+                : OldestClosed() ?? _byChange.Values.First();
             Remove(old);
             Tell(old);
-            // Without its case, a withdrawn prediction would be open again.
-            if (old.Value.Notes.Any(one => one.Cause?.Code == WithdrawnCause) && AlarmId.TryParse(old.Value.Alarm, out var id))
-                Store.Remove(id);
+            // Without its case, a closed alarm or a withdrawn prediction would be open again.
+            var isWithdrawn = old.Value.Notes.Any(one => one.Cause?.Code == WithdrawnCause);
+            var isClosed = _evictsClosed && old.Value.State == AlarmState.Closed;
+            if ((isClosed || isWithdrawn) && AlarmId.TryParse(old.Value.Alarm, out var id)) Store.Remove(id);
+            if (isClosed && !isWithdrawn && !(_evictedUntil > old.Value.Since)) _evictedUntil = old.Value.Since;
             _dropped.Add();
         }
     }
+
+    // One that must stay closed while its attack continues needs its case for that, so it goes last.
+    private KeptTriage? OldestClosed()
+    {
+        KeptTriage? lasting = null;
+        foreach (var one in _byChange.Values.SkipLast(1).Where(one => one.Value.State == AlarmState.Closed))
+        {
+            if (!_evictsClosed || !(one.Value.ClosedUntil > _now)) return one;
+            lasting ??= one;
+        }
+
+        return lasting;
+    }
+
+    // The last revision of an alarm can come long after its events.
+    private bool IsLateRevisionOfEvicted(Alarm alarm) =>
+        alarm.Revision > 1 && TimeOf(alarm.Last) <= _evictedUntil && !Store.Has(alarm.Id) && Find(alarm.Id.ToString()) is null;
 
     private void Put(AlarmCase next)
     {
@@ -389,7 +413,8 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
 
     private sealed record StoredTriage(
         DateTimeOffset Time, long Change, long ExceptionNext, SortedDictionary<string, long>? Signed,
-        IReadOnlyList<RawJson<AlarmCase>> Cases, IReadOnlyList<StoredException> Exceptions);
+        IReadOnlyList<RawJson<AlarmCase>> Cases, IReadOnlyList<StoredException> Exceptions,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? EvictedUntil = null);
 
     private sealed record StoredException(RawJson<AlarmException> Exception, long Held, DateTimeOffset? LastHeld);
 }

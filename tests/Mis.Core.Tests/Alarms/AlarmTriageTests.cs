@@ -285,6 +285,40 @@ public sealed class AlarmTriageTests : IDisposable
     }
 
     [Fact]
+    public void A_closed_alarm_is_evicted_with_its_case_and_returns_only_if_the_attack_continues()
+    {
+        Deliver(10, 10, 2);
+        Deliver(12, 12, 2, "192.0.2.2");
+        var (closed, lasting) = (_taken[0].Id, _taken[1].Id);
+        Do(18, "ann", new(AlarmVerb.Close) { Alarms = [$"{lasting}"], Until = At(86_400) });
+        Do(19, "ann", new(AlarmVerb.Close) { Alarms = [$"{closed}"] });
+        DoToMany(AlarmVerb.Close);
+        Assert.Equal((null, false), (_cases.Find($"{closed}"), _cases.Store.Has(closed)));
+        Assert.Equal(AlarmState.Closed, _cases.Find($"{lasting}")?.State);
+
+        _cases.Restore(Snapshot(_cases));
+        Deliver(_signed + 1, 12, 4); // It only tells what was before.
+        Assert.False(_cases.Store.Has(closed));
+        Deliver(_signed + 25, _signed + 3, 20);
+        Assert.True(_cases.Store.Has(closed));
+    }
+
+    [Fact]
+    public void Level_4_evicts_only_the_case_of_a_closed_alarm()
+    {
+        Deliver(10, 10, 2);
+        var (old, alarm) = (new AlarmTriage(new(), _test.At(FeatureLevels.Level4)), _taken[0]);
+        old.Store.Add(alarm);
+        foreach (var some in Enumerable.Range(0, 6_000).Select(number => $"{number:x32}").Prepend($"{alarm.Id}").Chunk(100))
+        {
+            var close = new AlarmAction(AlarmVerb.Close) { Alarms = some, Text = new('x', AlarmAction.TextMax) };
+            old.Apply(close, Signed(20, "ann", close), Time(20));
+        }
+
+        Assert.Equal((null, true), (old.Find($"{alarm.Id}"), old.Store.Has(alarm.Id)));
+    }
+
+    [Fact]
     public void Many_closed_cases_push_out_none_on_which_people_work()
     {
         var mine = $"{9_999:x32}";
