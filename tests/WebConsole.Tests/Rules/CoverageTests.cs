@@ -50,6 +50,20 @@ public sealed class CoverageTests
         Assert.Equal("auditd execve rules", coverage.Gains[0].Name);
     }
 
+    [Theory]
+    [InlineData("process.executable == x", "host.name", true)]
+    [InlineData("process.executable == x and process.parent.executable == y", "host.name", false)]
+    [InlineData("(process.executable == x or process.parent.executable == y)", "host.name", true)]
+    [InlineData("process.parent.executable != y", "host.name", true)]
+    [InlineData("labels.added_by_a_pipeline == y", "host.name", true)]
+    [InlineData("process.executable == x", "source.ip", false)]
+    [InlineData("process.executable == x", "source.ip?", true)]
+    public void A_rule_needs_the_fields_that_it_tests_and_counts_by(string condition, string key, bool expected)
+    {
+        var rule = Rule("a", $"event.dataset in (auditd, sudo) and {condition}") with { Key = [key] };
+        Assert.Equal(expected, Of([rule], new EventKind("sudo", "process", "command")).HasData["a"]);
+    }
+
     [Fact]
     public void An_example_does_not_stand_in_for_a_missing_setting()
     {

@@ -1,5 +1,7 @@
 using Massif.Cep;
 using Massif.Events;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.RuleLanguages;
 
 namespace Massif.Admin;
 
@@ -16,6 +18,21 @@ internal sealed record EventKind(
     /// <summary>The dataset that several Windows channels share.</summary>
     public const string SharedDataset = "windows.eventlog";
 
+    private const string CommandLine = "process.command_line";
+
+    private static readonly string[] ActivityFields = [CommandLine, "process.executable", "process.parent.executable", "file.path"];
+    private static readonly ILookup<string, string> ParsedFields = ParserSet.Standard.Fields
+        .SelectMany(one => one.Fields, (one, field) => (one.Dataset, Field: field))
+        .Append((Dataset: SharedDataset, Field: CommandLine)) // Code adds it to the events of Windows PowerShell.
+        .ToLookup(one => one.Dataset, one => one.Field);
+
+    // Headers, the pipeline and the edge itself add the other fields, and labels, to any event.
+    private static readonly HashSet<string> OfParsersOnly =
+    [
+        .. ParsedFields.SelectMany(fields => fields)
+            .Where(field => !field.StartsWith("labels.", StringComparison.Ordinal) && !SourceCatalog.IsOfEveryEvent(field)),
+    ];
+
     /// <summary>Gets the names of the fields, in the order of the parameters.</summary>
     public static string[] Fields { get; } =
         ["event.dataset", "event.category", "event.action", "event.code", "labels.channel", "labels.audit_type"];
@@ -24,7 +41,7 @@ internal sealed record EventKind(
     public bool LacksCommandLine { get; init; }
 
     /// <summary>Gets whether these events can show what an intruder runs or touches. Cron logs only its own jobs.</summary>
-    public bool ShowsActivity => Dataset != "cron" && !(Dataset == "auditd" && Category is not (null or "process" or "file"));
+    private bool ShowsActivity => Dataset != "cron" && !(Dataset == "auditd" && Category is not (null or "process" or "file"));
 
     /// <summary>Returns the kind whose values a function gives for each of <see cref="Fields"/>.</summary>
     public static EventKind Of(Func<string, string?> valueOf)
@@ -39,6 +56,13 @@ internal sealed record EventKind(
         var batch = ExampleTest.BatchOf(line);
         return Of(field => BatchReader.TryOpen(batch, out var events, out _) ? ConditionPart.ValueOf(events[0], field) ?? "" : "");
     }
+
+    /// <summary>Returns whether it depends on the kind of an event that it can have a field.</summary>
+    public static bool CanLack(string field) => OfParsersOnly.Contains(field);
+
+    /// <summary>Returns whether these events never have such a field. That is known only for those of built-in parsers.</summary>
+    public bool Lacks(string field) => (LacksCommandLine && field == CommandLine) || (!ShowsActivity && ActivityFields.Contains(field))
+        || (ParsedFields.Contains(Dataset) && !ParsedFields[Dataset].Contains(field));
 
     /// <summary>Returns the kind that stands for any event of the same log.</summary>
     public EventKind Source() => new(Dataset, Channel: Dataset == SharedDataset ? Channel : null);

@@ -40,8 +40,7 @@ internal sealed class KindIndex
     {
         if (_matches.TryGetValue(condition.Text, out var known)) return known;
         return _matches[condition.Text] = condition.Test is { } test ? MatchTest(test)
-            : condition == KindCondition.HasCommandLine ? AllBut(kind => kind.LacksCommandLine || !kind.ShowsActivity)
-            : condition == KindCondition.HasActivity ? AllBut(kind => !kind.ShowsActivity)
+            : condition.Field is { } field ? AllBut(kind => kind.Lacks(field))
             : MatchParts(condition);
     }
 

@@ -110,18 +110,22 @@ internal sealed class SourceCoverage
 
     private Need NeedOfConditions(RuleDefinition rule)
     {
-        if (rule.Schedule is not null) rule = ScheduledFilter.AsRule(rule, TimeProvider.System.GetUtcNow());
+        // The key of a scheduled rule names columns. An optional part of a key ends with a question mark, so it is no field.
+        if (rule.Schedule is not null) rule = ScheduledFilter.AsRule(rule, TimeProvider.System.GetUtcNow()) with { Key = [] };
         if (rule.Process is { } process)
-            return Any([.. process.ActivityNames().Select(name => NeedOfPattern([], rule.Where, process.ConditionOf(name)))]);
-        if (rule.Steps.Count == 0) return NeedOfPattern(rule.AlarmsOf, rule.Where);
-        return All([.. rule.Steps.Select(step => NeedOfPattern(rule.AlarmsOfStep(step), rule.Where, step.Where))]);
+            return Any([.. process.ActivityNames().Select(name => NeedOfPattern([], [], rule.Where, process.ConditionOf(name)))]);
+        if (rule.Steps.Count == 0) return NeedOfPattern(rule.AlarmsOf, [.. rule.Key, rule.Distinct, rule.FirstSeen], rule.Where);
+        return All([.. rule.Steps.Select(NeedOfStep)]);
+
+        Need NeedOfStep(RuleStep step) =>
+            NeedOfPattern(rule.AlarmsOfStep(step), step.Key.Count > 0 ? step.Key : rule.Key, rule.Where, step.Where);
     }
 
-    private Need NeedOfPattern(IReadOnlyList<string> alarmsOf, params string[] conditions)
+    private Need NeedOfPattern(IReadOnlyList<string> alarmsOf, IReadOnlyList<string> fields, params string[] conditions)
     {
         if (alarmsOf is ["*"]) alarmsOf = [.. _rules.Keys.Where(id => !_rules[id].Definition.CountedRules().Any())];
         if (alarmsOf.Count > 0) return Any([.. alarmsOf.Select(NeedOf)]);
-        var match = _index.Match(KindCondition.Of(conditions));
+        var match = _index.Match(KindCondition.Of(conditions, fields));
         return supply => supply.Feeds(match);
     }
 }
