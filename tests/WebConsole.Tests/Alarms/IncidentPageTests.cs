@@ -76,11 +76,16 @@ public sealed class IncidentPageTests()
         await Button(ann, "Close all").ClickAsync();
         await Button(ann, "Reopen all").WaitForAsync();
         Assert.Equal(3, Team.Order.History[^1].Changes.Length);
+        await Expect(ann.Page.Locator(".work .stand :is(.state, strong)")).ToHaveTextAsync(["open"]);
+        await Expect(ann.Page.Locator(".work .parts")).ToHaveTextAsync("1 alarm open, 3 alarms closed as benign");
+        await ann.Page.GetByText("Seals this incident's 4 alarms").WaitForAsync();
+        await ann.CheckBothAsync("an incident that is partly closed");
 
         await Button(ann, "Show").ClickAsync();
         await Button(ann, "Close all").ClickAsync();
         await Button(ann, "Reopen all").WaitForAsync();
         Assert.Single(Team.Order.History[^1].Changes);
+        await Expect(ann.Page.Locator(".work .stand :is(.state, strong)")).ToHaveTextAsync(["closed", "benign"]);
         await Expect(ann.Page.Locator(".timeline li")).ToHaveCountAsync(4);
     }
 }
