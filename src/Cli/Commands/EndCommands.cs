@@ -46,7 +46,7 @@ internal static class EndCommands
 
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var found = await CommandChoice.FindAsync(session, words, cancel, onlyBlocks: name == "unblock");
-            var remains = name == "unblock" && await WarnOfOtherBlocksAsync(session, words, found, cancel);
+            var remains = verb == CommandVerb.Undo && await WarnOfOtherBlocksAsync(session, words, found, cancel);
             if (found.Count == 0) return ExitCodes.Failed;
             session.StopIfDryRun(found.Select(one => $"undo {one.Id} ({YamlMap.Word(one.Action)} {one.Target})"));
             var request = new CommandRequest(verb)
@@ -55,7 +55,7 @@ internal static class EndCommands
                 Reason = parse.GetValue(reason),
             };
             var code = await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);
-            return remains ? ExitCodes.Failed : code;
+            return remains && name == "unblock" ? ExitCodes.Failed : code;
         });
         return command;
     }
@@ -63,10 +63,9 @@ internal static class EndCommands
     private static async Task<bool> WarnOfOtherBlocksAsync(
         DomainSession session, List<string> words, IReadOnlyList<CommandRecord> lifted, CancellationToken cancel)
     {
-        var ranges = words.Select(word => AddressRange.Parse(word, out _)).OfType<AddressRange>().ToList();
-        var others = (await CommandOperations.ListAsync(session, cancel)).Commands.Values
-            .Where(BlockEnforcement.AppliesTo).ExceptBy(lifted.Select(one => one.Id), one => one.Id)
-            .Where(one => AddressRange.Parse(one.Target, out _) is { } range && ranges.Exists(range.Overlaps)).ToList();
+        var commands = (await CommandOperations.ListAsync(session, cancel)).Commands.Values;
+        HashSet<string> targets = [.. words, .. lifted.Where(BlockEnforcement.AppliesTo).Select(one => one.Target)];
+        var others = BlockEnforcement.Covering(commands, targets).ExceptBy(lifted.Select(one => one.Id), one => one.Id).ToList();
         others.ForEach(one => session.Say($"The block of {one.Target} still applies. To lift it: massif unblock {one.Target}"));
         return others.Count > 0;
     }

@@ -46,6 +46,14 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
         command is { Action: CommandVerb.Deny or CommandVerb.Restrict or CommandVerb.Suspend }
             and { State: CommandStage.Sent or CommandStage.Active or CommandStage.Failed };
 
+    /// <summary>Returns the blocks among some commands that apply to a part of a target, such as an address or an account.</summary>
+    public static IEnumerable<CommandRecord> Covering(IEnumerable<CommandRecord> commands, IReadOnlyCollection<string> targets)
+    {
+        var ranges = targets.Select(target => AddressRange.Parse(target, out _)).OfType<AddressRange>().ToList();
+        return commands.Where(AppliesTo).Where(one =>
+            AddressRange.Parse(one.Target, out _) is { } range ? ranges.Exists(range.Overlaps) : targets.Contains(one.Target));
+    }
+
     /// <summary>Returns the enforcement of a command; null unless it is a block that edges should be enforcing.</summary>
     /// <param name="command">The command.</param>
     /// <param name="connected">The result of <see cref="ConnectedEdges"/>.</param>

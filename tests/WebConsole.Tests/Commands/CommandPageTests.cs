@@ -45,6 +45,18 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
     }
 
     [ToolFact("chromium")]
+    public async Task Undo_names_the_block_that_still_applies()
+    {
+        Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.7, 192.0.2.1]");
+        Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.0/24]");
+        await using var olga = await OpenAsync("olga", PersonRole.Operator, "/blocks");
+        await olga.Page.GetByText("Deny 198.51.100.7").ClickAsync();
+        await Button(olga, "Undo").ClickAsync();
+        await Expect(olga.Page.Locator("main .rule-note")).ToHaveTextAsync(["The block of 198.51.100.0/24 still applies."]);
+        await olga.CheckBothAsync("a block that is undone");
+    }
+
+    [ToolFact("chromium")]
     public async Task A_block_is_green_only_after_a_firewall_has_fetched_it()
     {
         Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.7]");
