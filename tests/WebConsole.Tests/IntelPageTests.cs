@@ -20,6 +20,14 @@ public sealed class IntelPageTests() : AlarmPages((600, "198.51.100.7"), (500, "
         await page.GetByText("line 2: '<b>x</b>' is not").WaitForAsync();
         await AddAsync($"198.51.100.0/24\n{Markup}");
         await page.GetByRole(AriaRole.Gridcell, new() { Name = "active" }).WaitForAsync();
+        await AddAsync("192.0.2.1");
+        await page.GetByText("the list bad exists").WaitForAsync();
+        await page.GetByLabel("Replace an existing list").CheckAsync();
+        await AddAsync("indicator,expires\n192.0.2.1,2020-01-01T00:00:00Z", "Replace list");
+        await page.GetByText("no usable indicators").WaitForAsync();
+        await AddAsync($"198.51.100.7\n{Markup}", "Replace list");
+        await page.GetByText("Indicators of bad added: 1, removed: 1.").WaitForAsync();
+        await Expect(page.GetByLabel("Replace an existing list")).Not.ToBeCheckedAsync();
         await ann.CheckBothAsync("indicator lists");
         await page.GetByText("Search the last 30 days").ClickAsync();
         await page.GetByRole(AriaRole.Heading, new() { Name = "2 events" }).WaitForAsync();
@@ -29,14 +37,24 @@ public sealed class IntelPageTests() : AlarmPages((600, "198.51.100.7"), (500, "
         await page.GetByLabel("Address, domain").FillAsync($"https://{Markup}");
         await page.Keyboard.PressAsync("Enter");
         await page.GetByText($"Listed in bad as {Markup}").WaitForAsync();
-        await page.GetByText("Remove").ClickAsync();
-        await page.GetByText("Confirm removal").ClickAsync();
+        var (remove, confirm) = (page.GetByLabel("Remove: bad"), page.GetByText("Confirm removal"));
+        await remove.DblClickAsync();
+        await confirm.DispatchEventAsync("click", new { detail = 2 });
+        await page.Keyboard.PressAsync("Escape");
+        await Expect(confirm).ToHaveCountAsync(0);
+        await remove.ClickAsync();
+        await page.GetByText("Cancel").ClickAsync();
+        await Expect(remove).ToBeFocusedAsync();
+        await remove.ClickAsync();
+        await Expect(page.GetByText("Cancel")).ToBeFocusedAsync();
+        await ann.CheckBothAsync("a confirmation");
+        await confirm.ClickAsync();
         await page.GetByText("is on no list").WaitForAsync();
 
-        async Task AddAsync(string text)
+        async Task AddAsync(string text, string button = "Add list")
         {
             await page.GetByLabel("File").UploadAsync("list.txt", Encoding.UTF8.GetBytes(text));
-            await page.GetByText("Add list").ClickAsync();
+            await page.GetByText(button).ClickAsync();
         }
     }
 }

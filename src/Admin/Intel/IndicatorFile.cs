@@ -52,9 +52,8 @@ internal static class IndicatorFile
 
         if (import.Invalid > 0 && (!skipsInvalid || import.Set.Count == 0))
             throw new InvalidEntriesException($"invalid entries: {import.Invalid:N0}\n{string.Join('\n', import.Errors)}");
-        // A failed download must not empty a list. A file whose entries have all expired or were revoked may.
-        if (import.Set.Count == 0 && !import.Skipped.ContainsKey("expired") && !import.Skipped.ContainsKey("revoked"))
-            throw new FormatException(string.Join('\n', import.Describe().Prepend(Empty)));
+        // A failed or stale download must not empty a list.
+        if (import.Set.Count == 0) throw new FormatException(string.Join('\n', import.Describe().Prepend(Empty)));
         return import;
 
         TextReader Open() => new StreamReader(new MemoryStream(content.Array!, content.Offset, content.Count));

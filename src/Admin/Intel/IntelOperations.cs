@@ -9,6 +9,13 @@ namespace Massif.Admin;
 /// <summary>What the new content of an indicator list changed. <paramref name="Edits"/> includes entries with a new expiry.</summary>
 internal sealed record IntelUpdate(bool IsUnchanged, int Edits, int Added, int Removed, IReadOnlyList<string> Warnings);
 
+/// <summary>The new content of an indicator list.</summary>
+/// <param name="Name">The list.</param>
+/// <param name="Wanted">Its indicators.</param>
+/// <param name="Expires">When the whole list expires; null for never.</param>
+/// <param name="MayReplace">Whether the user has chosen to replace a list with this name.</param>
+internal sealed record IntelContent(string Name, IndicatorSet Wanted, DateTimeOffset? Expires, bool MayReplace);
+
 /// <summary>Reads and changes the indicator lists.</summary>
 internal static class IntelOperations
 {
@@ -47,12 +54,14 @@ internal static class IntelOperations
 
     /// <summary>Gives a list new content. <paramref name="findRules"/> returns the active rules, or null if they are unknown.</summary>
     public static async Task<IntelUpdate> ReplaceAsync(
-        OperationContext context, string name, IndicatorSet wanted, DateTimeOffset? expires, Func<Task<RuleSet?>> findRules,
-        CancellationToken cancel)
+        OperationContext context, IntelContent content, Func<Task<RuleSet?>> findRules, CancellationToken cancel)
     {
+        var (name, wanted, expires, mayReplace) = content;
         var all = await ListAsync(context, cancel);
         if (all.CheckRoom(name, wanted.Bytes) is { } full) throw Failure.NotDone($"Nothing was changed: {full}.");
         var current = all.Lists.FirstOrDefault(list => list.Name == name);
+        if (current is not null && !mayReplace)
+            throw Failure.NotDone($"Nothing was changed: the list {name} exists. Choose another name, or choose to replace it.");
         var before = await DownloadAsync(context, current, cancel);
         var edits = before.EditsTo(wanted).ToList();
         var plan = IntelClient.Plan(name, current, edits, expires).ToList();

@@ -103,8 +103,8 @@ internal sealed class IntelAddCommand
             if (2 * removed > before.Count) await Confirmation.PauseAsync(parse, change, cancel);
         }
 
-        var update = await IntelOperations.ReplaceAsync(
-            session, name, wanted, parse.GetValue(_expires), () => RuleOperations.FindAsync(session, cancel), cancel);
+        var content = new IntelContent(name, wanted, parse.GetValue(_expires), MayReplace: true);
+        var update = await IntelOperations.ReplaceAsync(session, content, () => RuleOperations.FindAsync(session, cancel), cancel);
         session.Show($"The list {name} is {(update.IsUnchanged ? "unchanged" : "active")} (indicators: {wanted.Count:N0}, "
             + $"added: {update.Added:N0}, removed: {update.Removed:N0}).");
         if (parse.GetValue(_expires) is { } expires) session.Show($"It expires at {expires:u}.");

@@ -157,6 +157,11 @@ document.addEventListener("keydown", event => {
   open.querySelector("summary").focus();
 });
 
+// Escape cancels every open confirmation (Shared/ConfirmButton.razor).
+document.addEventListener("keydown", event => {
+  if (event.key === "Escape") for (const cancel of document.querySelectorAll("[data-escape]")) cancel.click();
+});
+
 const fluent = await import(document.body.dataset.fluent);
 fluent.beforeWebStart({});
 const retryIntervalMilliseconds = retry => Math.min(500 * retry, 5000);

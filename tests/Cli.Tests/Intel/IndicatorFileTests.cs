@@ -92,12 +92,15 @@ public sealed class IndicatorFileTests
     [InlineData("[domain-name:value = 'a.example'] AND [process:name = 'x']", "")]
     public void A_STIX_pattern_yields_only_values_that_are_suspicious_on_their_own(string pattern, string expected)
     {
-        object[] objects = [new { type = "indicator", pattern }, new { type = "indicator", revoked = true }];
-        Assert.Equal(expected, Read(JsonSerializer.SerializeToUtf8Bytes(new { objects })));
+        const string Live = "[domain-name:value = 'zz.example']";
+        object[] objects = [new { type = "indicator", pattern }, new { type = "indicator", pattern = Live }];
+        Assert.Equal($"{expected} zz.example".Trim(), Read(JsonSerializer.SerializeToUtf8Bytes(new { objects })));
     }
 
     [Theory]
     [InlineData("", "no usable indicators")]
+    [InlineData("indicator,expires\n192.0.2.1,2020-01-01T00:00:00Z\n", "no usable indicators")]
+    [InlineData("""{"type": "bundle", "objects": [{"type": "indicator", "revoked": true}]}""", "no usable indicators")]
     [InlineData("<html>Not found</html>", "line 1: ")]
     [InlineData("192.0.2.1\n\u001b[2J192.0.2.300", "line 2: ")]
     [InlineData("192.0.2.9 - 192.0.2.1", "line 1: ")]

@@ -149,7 +149,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
         var set = IndicatorFile.Read("198.51.100.7\n"u8.ToArray(), DateTimeOffset.UtcNow).Set;
         var withoutLists = RuleFiles.RuleFile.Parse("rules", ShippedRules.FirstRelease, new());
         Task<IntelUpdate> ReplaceAsync(DateTimeOffset? expires, Cep.RuleSet? rules) =>
-            IntelOperations.ReplaceAsync(context, "bad", set, expires, () => Task.FromResult(rules), default);
+            IntelOperations.ReplaceAsync(context, new("bad", set, expires, MayReplace: true), () => Task.FromResult(rules), default);
 
         var added = await ReplaceAsync(DateTimeOffset.UtcNow.AddDays(1), null);
         Assert.Equal((1, 0), (added.Added, added.Warnings.Count));

@@ -35,7 +35,10 @@ public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<
         var download = await page.RunAndWaitForDownloadAsync(() => Link(page, "Export").ClickAsync());
         var saved = domain.Team.Order.Query(state => state.Workspace.Current.Find(WorkspaceItemType.Dashboard, "logins"))!;
         Assert.Equal(saved.Text, await File.ReadAllTextAsync(await download.PathAsync()));
+        await Button(page, "Delete").DblClickAsync();
+        await Button(page, "Delete for everyone").WaitForAsync();
         await open.CheckBothAsync("dashboard");
+        await Button(page, "Cancel").ClickAsync();
         await Link(page, "203.0.113.2").ClickAsync();
         await page.GetByRole(AriaRole.Heading, new() { Name = "1 matching alarm" }).WaitForAsync();
         await open.CheckAsync("matching alarms");
@@ -61,12 +64,25 @@ public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<
         await bob.Page.GetByLabel("Save the current search as").FillAsync("<b>Root</b>");
         await Button(bob.Page, "Save for the team").ClickAsync();
         await Link(bob.Page, "<b>Root</b>").WaitForAsync();
+        var first = VersionOfSearch();
+        await bob.Page.GetByLabel("Save the current search as").FillAsync("<b>Root</b>");
+        await bob.Page.Keyboard.PressAsync("Enter");
+        await bob.Page.GetByText("Choose another name, or replace it").WaitForAsync();
+        await Button(bob.Page, "Replace for the team").ClickAsync();
+        await Button(bob.Page, "Cancel").WaitForAsync();
         await bob.CheckBothAsync("saved searches");
+        Assert.Equal(first, VersionOfSearch());
+        await Button(bob.Page, "Confirm replacement").ClickAsync();
+        await Expect(Button(bob.Page, "Replace for the team")).ToHaveCountAsync(0);
+        Assert.NotEqual(first, VersionOfSearch());
 
         await using var vic = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search");
         await Button(vic.Page, "Saved searches").ClickAsync();
         await Expect(Link(vic.Page, "<b>Root</b>")).ToHaveAttributeAsync("href", "/search?where=root");
         await Expect(Button(vic.Page, "Save for the team")).ToHaveCountAsync(0);
+
+        long VersionOfSearch() =>
+            domain.Team.Order.Query(state => state.Workspace.Current.Find(WorkspaceItemType.Search, "<b>Root</b>"))!.Version;
     }
 
     private static ILocator Link(IPage page, string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });

@@ -37,8 +37,8 @@ public sealed class ReportPageTests
         Assert.Equal(("failed-logins", "sshd", ReportFormat.Csv), (saved.Name, saved.Search, saved.Format));
         Assert.Equal("user.name,message", saved.Columns);
 
-        await page.Locator("fluent-button:text-is('Remove')").ClickAsync();
-        await page.Locator("fluent-button:text-is('Remove for everyone')").ClickAsync();
+        await page.GetByLabel("Remove: failed-logins").ClickAsync();
+        await page.GetByText("Remove for everyone").ClickAsync();
         await page.GetByText("No report is scheduled").WaitForAsync();
     }
 }
