@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>No edge or agent has rejected its central configuration.</summary>
+/// <summary>No edge or agent has rejected its central configuration, and none that has one is down.</summary>
 internal sealed class FleetCheck : IDomainCheck
 {
     public string Name => "fleet";
@@ -23,6 +23,8 @@ internal sealed class FleetCheck : IDomainCheck
         {
             RolloutState.Rejected => Finding.Warning(
                 $"{detail}; {fleet.Rollout(one.Target).First()}", $"fix the cause, or: massif fleet rollback {one.Target}"),
+            RolloutState.Down => Finding.Warning(
+                $"{detail}; {fleet.Rollout(one.Target).First()}", "start these agents, or: massif agent retire NAME"),
             RolloutState.Pending or RolloutState.Unknown => Finding.NotDone(detail, $"massif fleet ls {one.Target}"),
             _ when !fleet.MembersOf(one.Target).Exists(member => member.Configuration == RolloutState.Current) =>
                 Finding.Warning($"{detail}; no machine runs it", $"add a fleet section on the machines, or: massif fleet rm {one.Target}"),

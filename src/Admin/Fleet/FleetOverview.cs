@@ -5,7 +5,7 @@ using Massif.Domain;
 namespace Massif.Admin;
 
 /// <summary>How an edge or agent stands to the newest revision of its central configuration, from worst to best.</summary>
-internal enum RolloutState { Rejected, Pending, Unknown, LocalOnly, Current }
+internal enum RolloutState { Rejected, Down, Pending, Unknown, LocalOnly, Current }
 
 /// <summary>An agent, or a machine of an edge. Null means unknown. Its text is bounded, but not escaped.</summary>
 internal sealed record FleetMember(
@@ -20,9 +20,14 @@ internal sealed record FleetMember(
     public string ContactText() =>
         SilentSeconds is { } age ? $"{RetentionWarning.FormatSpan(age)} ago" : Seen is false ? "not seen" : "unknown";
 
+    // What an agent has queued since it went down is unknown.
+    public string BacklogText(Func<long, string> format) =>
+        Backlog is { } count && Configuration != RolloutState.Down ? format(count) : "unknown";
+
     public string ConfigurationText() => Configuration switch
     {
         RolloutState.Rejected => $"rejected: {Error}",
+        RolloutState.Down => "down",
         RolloutState.Pending => "pending",
         RolloutState.LocalOnly => "local only",
         RolloutState.Current => Revision > 0 ? $"current (revision {Revision})" : "current (none set)",
@@ -34,6 +39,7 @@ internal sealed record FleetMember(
 internal sealed class FleetOverview
 {
     private const int FreshSeconds = 90, MaxNames = 10; // Edges report at least twice a minute.
+    private const int DownSeconds = 60; // After so long without a heartbeat, an edge raises the alarm.
 
     private readonly List<FleetMember> _machines = [];
     private readonly Dictionary<string, (long Number, string Sha256)> _revisions;
@@ -52,6 +58,8 @@ internal sealed class FleetOverview
             foreach (var machine in machines) AddMachine(edge, machine, fresh.Find(one => one.Machine == machine)?.Inventory);
             var heard = fresh.SelectMany(report => report.Inventory.Agents.Select(one => Bound(one, report.AgeSeconds)))
                 .OrderBy(one => one.SilentSeconds ?? long.MaxValue).DistinctBy(one => one.Name).ToDictionary(one => one.Name);
+            var up = fresh.SelectMany(report => report.Inventory.Agents).Select(one => Bound(one, age: 0))
+                .Where(one => one.SilentSeconds is not > DownSeconds).Select(one => one.Name).ToHashSet();
             bool? seen = Gaps.Exists(gap => gap.Edge == edge) ? null : false;
             var carried = heard.Values.Where(one => one.CarriedIn is not null).ExceptBy(enrolled[edge].Select(NameOf), one => one.Name)
                 .Select(one => new EnrolledAgent(one.Name, edge, one.CarriedIn!, Key: "")).ToList();
@@ -64,11 +72,13 @@ internal sealed class FleetOverview
                 };
                 if (heard.Remove(name, out var status)) agent = Join(agent, status);
                 // Without a version, the edge has had no status from it yet.
-                Agents.Add(status?.Version is null ? agent : Judge(agent, FleetApi.GroupPrefix + group, status.Configuration));
+                if (status?.Version is not null) agent = Judge(agent, FleetApi.GroupPrefix + group, status.Configuration);
+                Agents.Add(MarkIfDown(agent, up));
             }
 
-            Agents.AddRange(heard.Values.Select(one =>
-                Join(new(one.Name, edge, null, Enrolled: false, RolloutState.LocalOnly) { Retired = retired.Contains(one.Name) }, one)));
+            var plain = heard.Values.Select(one =>
+                Join(new(one.Name, edge, null, Enrolled: false, RolloutState.LocalOnly) { Retired = retired.Contains(one.Name) }, one));
+            Agents.AddRange(plain.Select(agent => MarkIfDown(agent, up)));
         }
 
         Agents = [.. Agents.OrderBy(one => one.Name, StringComparer.Ordinal)];
@@ -110,6 +120,9 @@ internal sealed class FleetOverview
     {
         CarriedIn = one.CarriedIn is { } group && DomainNames.IsValid(group) ? group : null,
     };
+
+    private static FleetMember MarkIfDown(FleetMember agent, HashSet<string> up) =>
+        agent.Seen is true && !up.Contains(agent.Name) ? agent with { Configuration = RolloutState.Down } : agent;
 
     private static string NameOf(EnrolledAgent agent) => agent.Name;
 

@@ -6,7 +6,7 @@ namespace Massif.Admin;
 /// <summary>A validated next revision of a central configuration, with the fleet as the user reviews it.</summary>
 internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, string Before)
 {
-    private const int MaxSampleLines = 100, AwaySeconds = 300;
+    private const int MaxSampleLines = 100;
 
     public bool IsNeeded => Edit.Text != Before;
 
@@ -28,6 +28,7 @@ internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, st
     {
         RolloutState.LocalOnly => "Not opted in, so not affected",
         RolloutState.Unknown => "Not reported; affected if opted in",
+        RolloutState.Down => "Down; affected on their return if opted in",
         _ => "Affected",
     }).Select(same => $"{same.Key}: {FleetOverview.Names(same)}").DefaultIfEmpty($"{Edit.Target} has no members, so nobody is affected.");
 
@@ -39,7 +40,7 @@ internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, st
         return lines.Count > MaxSampleLines ? results.Append($"Only the first {MaxSampleLines} lines were read.") : results;
     }
 
-    /// <summary>After the decision, waits until all members have responded to it, except those that have been away for long.</summary>
+    /// <summary>After the decision, waits until all members have responded to it, except those that are down.</summary>
     public async Task<FleetOverview> WaitAsync(OperationContext context, TimeSpan timeout, CancellationToken cancel)
     {
         // Not read again: cores that lag would make the previous revision look like a success.
@@ -48,8 +49,7 @@ internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, st
         for (var start = TimeProvider.System.GetTimestamp(); ; await Task.Delay(500, cancel))
         {
             var fleet = await FleetOperations.JoinAsync(state, context.View, context.Cores, cancel);
-            var isOpen = fleet.MembersOf(Edit.Target)
-                .Exists(one => one is { Configuration: RolloutState.Pending or RolloutState.Unknown, SilentSeconds: not > AwaySeconds });
+            var isOpen = fleet.MembersOf(Edit.Target).Exists(one => one.Configuration is RolloutState.Pending or RolloutState.Unknown);
             if (!isOpen || TimeProvider.System.GetElapsedTime(start) >= timeout) return fleet;
         }
     }

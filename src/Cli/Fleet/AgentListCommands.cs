@@ -25,7 +25,7 @@ internal static class AgentListCommands
             agents.ForEach(one => table.Row(
                 one.Name, EdgeText(one.Edge, one.Tenant), one.Group ?? "-", one.EnrolledText(),
                 one.Version ?? "unknown", one.ContactText(),
-                one.Backlog is { } backlog ? Invariant($"{backlog}") : "unknown", one.ConfigurationText()));
+                one.BacklogText(backlog => Invariant($"{backlog}")), one.ConfigurationText()));
             if (parse.GetValue(json)) Output.PrintEach(parse, agents);
             else if (agents.Count > 0) table.Print(parse);
             else if (only is not null) session.Show($"The group {only} has no agents. To list the groups: massif fleet ls");

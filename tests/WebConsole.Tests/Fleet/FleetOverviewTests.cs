@@ -46,6 +46,15 @@ public sealed class FleetOverviewTests
     }
 
     [Fact]
+    public void An_agent_without_heartbeats_is_down_but_an_old_report_does_not_make_it_so()
+    {
+        var fleet = Join(Report(Healthy with { SilentSeconds = 61 }, Healthy with { Name = "plain", SilentSeconds = 61 }));
+        Assert.All(fleet.Agents, one => Assert.Equal(("down", "unknown"), (one.ConfigurationText(), one.BacklogText(n => $"{n}"))));
+        Assert.Equal(("1 down", "Warning"), (fleet.Summary(Web), FleetCheck.Judge(fleet).Single().Outcome.ToString()));
+        Assert.Equal("1 current", Join(Report(Healthy with { SilentSeconds = 10 }) with { AgeSeconds = 80 }).Summary(Web));
+    }
+
+    [Fact]
     public void Another_edge_does_not_speak_for_an_enrolled_agent()
     {
         var fleet = new FleetOverview(State, ["edge1", "edge2"], [Report(), Report(Healthy) with { Edge = "edge2" }]);
