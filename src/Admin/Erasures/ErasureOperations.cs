@@ -39,12 +39,15 @@ internal static class ErasureOperations
     {
         foreach (var hold in await context.ReadHoldsAsync(context.Tenant, cancel))
         {
-            if (!events.Any(one => hold.Covers(ErasedEvents.ChannelOnHold(one.Channel), one.Arrival, one.Arrival)))
-                continue;
+            if (!events.Any(one => Covers(hold, one))) continue;
             throw Failure.NotDone(
                 $"The legal hold {hold.Name} covers some of these events, so nothing was erased. See: massif hold ls");
         }
     }
+
+    /// <summary>Returns whether a hold covers an event: by its arrival, or by its own time.</summary>
+    public static bool Covers(LegalHold hold, EventToErase one) => ErasedEvents.ChannelOnHold(one.Channel) is var channel
+        && (hold.Covers(channel, one.Arrival, one.Arrival) || hold.Covers(channel, one.OwnTime, one.OwnTime));
 
     /// <summary>
     /// Erases any number of events, and waits until the cores hide them. Returns the erasures that it has made.
@@ -52,11 +55,16 @@ internal static class ErasureOperations
     /// <remarks>
     /// It fails if the cores refuse any event. Under an approval rule, it writes the proposal for the first part.
     /// </remarks>
+    public static Task<List<ErasureRecord>> EraseAsync(
+        this OperationContext context, string reason, IEnumerable<ErasedEvents> batches, CancellationToken cancel) =>
+        context.EraseAsync(EventErasure.Split(reason, batches), cancel);
+
+    /// <summary>The same for the parts of an erasure.</summary>
     public static async Task<List<ErasureRecord>> EraseAsync(
-        this OperationContext context, string reason, IEnumerable<ErasedEvents> batches, CancellationToken cancel)
+        this OperationContext context, IReadOnlyList<EventErasure> parts, CancellationToken cancel)
     {
         var (entries, state) = (new List<long>(), await context.ReadErasuresAsync(cancel));
-        foreach (var part in EventErasure.Split(reason, batches))
+        foreach (var part in parts)
         {
             var errors = new ConfigErrors();
             if (EventErasure.Parse(part.ToText(), errors) is null) throw Failure.OfRequest(errors);

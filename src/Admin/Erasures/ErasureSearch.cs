@@ -1,5 +1,6 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Massif.Cep;
+using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
@@ -12,7 +13,8 @@ namespace Massif.Admin;
 /// <param name="Position">The position of its batch in the feed.</param>
 /// <param name="Channel">Its channel, as an erasure names it.</param>
 /// <param name="Arrival">When its edge received it, in nanoseconds since 1970 UTC.</param>
-internal readonly record struct EventToErase(EventId Id, ulong Position, string Channel, long Arrival);
+/// <param name="OwnTime">Its <c>@timestamp</c>, in the same unit.</param>
+internal readonly record struct EventToErase(EventId Id, ulong Position, string Channel, long Arrival, long OwnTime);
 
 /// <summary>
 /// Finds all events that a query matches, for their erasure. The audit records of its searches do not have the query.
@@ -26,35 +28,39 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         "This query would erase all events. To keep events for a shorter time, see: massif retention";
 
     private const int MaxEvents = 1_000_000; // Each core has all erased events in memory.
-    private const int PageEvents = 10_000;
+    private const int PageEvents = 10_000, ParallelReads = 8;
 
     /// <summary>
-    /// Returns the events, oldest first. It fails unless the search has covered everything that the cores have.
+    /// Returns the events that a selection takes, oldest first. It fails unless the search has covered everything that the cores have.
     /// </summary>
     public async Task<List<EventToErase>> FindAsync(
-        string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel)
+        WholeValues selection, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel)
     {
-        if (where is null) throw Failure.Invalid(Everything);
-        if (Subsearches.In(where).Count > 0) throw Failure.Invalid("The query of an erasure cannot have a subsearch.");
-        var request = new SearchRequest { Where = where, Since = since, Until = until, Limit = PageEvents, IsForErasure = true };
-        var (events, page) = (new List<EventToErase>(), await SearchAsync(request, cancel));
-        var scope = page.Scope;
-        await RequireCompleteAsync(request, page, cancel);
-        while (true)
+        var request = RequestFor(selection.Filter.Sources[0], since, until);
+        var (events, scope) = (new List<EventToErase>(), default(SearchScope?));
+        await foreach (var page in ReadPagesAsync(request, cancel))
         {
-            events.AddRange(page.Json!.Value.GetProperty("events").EnumerateArray().Select(Read));
+            if (page.Scope != scope) await RequireCompleteAsync(request, page, cancel);
+            scope ??= page.Scope;
+            await foreach (var (place, content) in ReadEventsAsync(page, cancel))
+                if (selection.Take(content.View)) events.Add(place);
             if (events.Count > MaxEvents)
                 throw Failure.NotDone(
                     Invariant($"More than {MaxEvents:N0} events match. Erase them in parts, with --since and --until."));
-            if (!page.Json.Value.TryGetProperty("next", out var next)) break;
-            page = await SearchAsync(request with { Scope = scope, From = next.GetString() }, cancel);
-            if (page.Scope != scope) await RequireCompleteAsync(request, page, cancel);
         }
 
         if (events.Count == 0) return events;
         var all = await SearchAsync(new() { Kind = SearchKind.Count, Scope = scope }, cancel);
         return events.Count < all.Read()?.Count ? events : throw Failure.Invalid(Everything);
     }
+
+    /// <summary>Returns the events that a condition matches as in a search. The content of each is valid until the next.</summary>
+    public IAsyncEnumerable<(EventToErase Place, EncodedEvent Content)> ReadAsync(
+        string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel) =>
+        ReadPagesAsync(RequestFor(where, since, until), cancel).SelectMany(page => ReadEventsAsync(page, cancel));
+
+    private static SearchRequest RequestFor(string? where, DateTimeOffset? since, DateTimeOffset? until) =>
+        new() { Where = where, Since = since, Until = until, Limit = PageEvents, IsForErasure = true };
 
     private static EventToErase Read(JsonElement found)
     {
@@ -65,7 +71,42 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
             throw Failure.NotDone("The cores returned events without their positions. Nothing was erased.");
         }
 
-        return new(id, position.GetUInt64(), ErasedEvents.NameOf(found.GetProperty("massif.channel").GetString()!), arrival);
+        return new(id, position.GetUInt64(), ErasedEvents.NameOf(found.GetProperty("massif.channel").GetString()!), arrival, arrival);
+    }
+
+    private async IAsyncEnumerable<SearchAnswer> ReadPagesAsync(SearchRequest request, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var page = await SearchAsync(request, cancel);
+        for (var scope = page.Scope; ;)
+        {
+            yield return page;
+            if (!page.Json!.Value.TryGetProperty("next", out var next)) break;
+            page = await SearchAsync(request with { Scope = scope, From = next.GetString() }, cancel);
+        }
+    }
+
+    private async IAsyncEnumerable<(EventToErase Place, EncodedEvent Content)> ReadEventsAsync(
+        SearchAnswer page, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var (draft, content) = (new EventDraft(), new EncodedEvent());
+        foreach (var some in page.Json!.Value.GetProperty("events").EnumerateArray().Chunk(ParallelReads))
+        {
+            foreach (var (found, json) in some.Zip(await Task.WhenAll(some.Select(one => ReadContentAsync(one, cancel)))))
+            {
+                EventJsonReader.Read(json, draft);
+                content.Set(draft);
+                yield return (Read(found) with { OwnTime = content.View.OwnTime }, content);
+            }
+        }
+    }
+
+    // Below feature level 5, the cores return only its place.
+    private async Task<JsonElement> ReadContentAsync(JsonElement found, CancellationToken cancel)
+    {
+        if (found.TryGetProperty(ErasureApi.EventField, out var content)) return content;
+        var id = Read(found).Id;
+        var json = await context.Cores.QueryAsync(FeedApi.Event, new(id.Edge, id.Incarnation, id.Seq, id.Index), cancel);
+        return JsonElement.Parse((json ?? throw context.Unknown($"the event {id}, so nothing was erased")).Utf8.Span);
     }
 
     private async Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)

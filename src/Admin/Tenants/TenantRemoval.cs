@@ -165,7 +165,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
     {
         var ledger = new LedgerClient(client, session.Domain);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
-        var indexes = new SortedSet<long>();
+        var (indexes, earlier) = (new SortedSet<long>(), await FindEarlierRecordsAsync(reader, cancel));
         await foreach (var (index, leaf) in reader.ReadLeavesAsync(0, cancel))
         {
             if (leaf.IsErasable && leaf.Tenant == name) indexes.Add(index);
@@ -176,6 +176,8 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         {
             foreach (var some in indexes.Chunk(Erasure.IndexesMax))
                 await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some) { Tenant = name }}", cancel);
+            foreach (var some in earlier.Chunk(Erasure.IndexesMax))
+                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel);
         }
         catch (OperationException refusal) when (refusal.Kind == FailureKind.NotDone)
         {
@@ -186,6 +188,12 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         var copies = await ledger.GetCopiesAsync((await ledger.GetCheckpointAsync(cancel)).Head, cancel);
         return [.. copies.Where(copy => !copy.IsCurrent).Select(copy => $"{copy.Core}: it has not confirmed the erasure in its ledger")];
     }
+
+    /// <summary>Returns the tenant's audit records from below feature level 5, whose leaves are the provider's.</summary>
+    private async Task<List<long>> FindEarlierRecordsAsync(LedgerReader reader, CancellationToken cancel) => await reader
+        .ReadAsync(0, leaf => leaf is { Kind: LeafKind.Audit, Tenant: DomainTenant.DefaultName }, cancel)
+        .Where(entry => entry.Body is { } body && AuditRecord.Read(body.Data.Span)?.FindTenant() == name)
+        .Select(entry => entry.Index).ToListAsync(cancel);
 
     /// <summary>Waits until every core has destroyed the rest. Returns what remains.</summary>
     private async Task<List<string>> AwaitCoresAsync(VotingClient client, CancellationToken cancel)

@@ -83,6 +83,9 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// </summary>
     public bool OmitsContent { get; init; }
 
+    /// <summary>Gets the member in which an event that is named like that has its content too; null for none.</summary>
+    public string? ContentMember { get; init; }
+
     /// <summary>Gets how the search shares the machine; null if it does not. It has no effect on the result.</summary>
     public ISearchTurn? Turn { get; init; }
 

@@ -65,13 +65,19 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return question.SortBy is null ? events.Count : 0;
     }
 
-    private static void WritePlace(Utf8JsonWriter json, in EventView view, EventId id, ulong position)
+    private void WritePlace(Utf8JsonWriter json, in EventView view, EventId id, ulong position)
     {
         json.WriteStartObject();
         json.WriteString("event.id", id.ToString());
         json.WriteString("event.created", Rfc3339.ToString(view.TimeObserved));
         json.WriteString("massif.channel", EventText.Decode(view.Channel));
         json.WriteNumber("massif.position", position);
+        if (question.ContentMember is { } member)
+        {
+            json.WritePropertyName(member);
+            EventJson.Write(json, view, id);
+        }
+
         json.WriteEndObject();
     }
 

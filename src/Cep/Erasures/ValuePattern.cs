@@ -17,6 +17,9 @@ internal sealed class ValuePattern
 
     private ValuePattern(string expression) => _expression = new(expression, Options);
 
+    /// <summary>Gets the one value that it asks for; null if it has wildcards, or is a regular expression or a network.</summary>
+    public string? Literal { get; private init; }
+
     private bool IsOpenAtStart { get; init; }
 
     private bool IsOpenAtEnd { get; init; }
@@ -28,11 +31,15 @@ internal sealed class ValuePattern
 
     /// <summary>Returns it for a text, in which upper and lower case differ.</summary>
     public static ValuePattern OfText(string text, string before = "", string after = "") =>
-        new($"{before}{Spellings(text)}{after}");
+        new($"{before}{Spellings(text)}{after}") { Literal = text };
 
     /// <summary>Returns it for the addresses of a network, in any spelling.</summary>
     public static ValuePattern OfNetwork((IpAddress First, IpAddress Last) network) =>
-        new(network.First.IsIPv4 ? Ipv4 : Ipv6) { Network = network };
+        new(network.First.IsIPv4 ? Ipv4 : Ipv6)
+        {
+            Network = network,
+            Literal = network.First.Value == network.Last.Value ? $"{network.First}" : null,
+        };
 
     /// <summary>Returns it for a pattern of <c>like</c>, whose wildcards then stay within one value.</summary>
     /// <remarks>An asterisk at both ends is how a query searches for a text anywhere, so those two match nothing.</remarks>
@@ -41,7 +48,7 @@ internal sealed class ValuePattern
         var (opensStart, opensEnd) = OpenEndsOf(pattern);
         var inner = pattern.TrimStart('*');
         while (OpenEndsOf(inner).End) inner = inner[..^1];
-        var (expression, literal) = (new StringBuilder("(?i)"), new StringBuilder());
+        var (expression, literal) = (new StringBuilder(), new StringBuilder());
         for (var at = 0; at < inner.Length; at++)
         {
             if (inner.AsSpan(at) is ['\\', '*' or '?' or '\\', ..]) literal.Append(inner[++at]);
@@ -49,7 +56,13 @@ internal sealed class ValuePattern
             else EndLiteral().Append(inner[at] == '?' ? "." : $"{WholeText.ValueCharacter}*");
         }
 
-        return new($"{EndLiteral()}") { IsOpenAtStart = opensStart && !opensEnd, IsOpenAtEnd = opensEnd && !opensStart };
+        var only = expression.Length == 0 && opensStart == opensEnd ? $"{literal}" : null;
+        return new($"(?i){EndLiteral()}")
+        {
+            IsOpenAtStart = opensStart && !opensEnd,
+            IsOpenAtEnd = opensEnd && !opensStart,
+            Literal = only,
+        };
 
         StringBuilder EndLiteral()
         {

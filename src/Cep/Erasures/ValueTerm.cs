@@ -17,7 +17,8 @@ internal sealed class ValueTerm
     {
         (_field, _literals) = (field, [.. test.Literals.Select(value => value.Text)]);
         var isFullText = SearchTerms.IsFullText(test.Field);
-        IsDescriptive = !isFullText && Array.Exists(Descriptive, name => field.Name.StartsWith(name, StringComparison.Ordinal));
+        IsDescriptive = field.Kind is FieldKind.Number or FieldKind.Word
+            || (!isFullText && Array.Exists(Descriptive, name => field.Name.StartsWith(name, StringComparison.Ordinal)));
         _patterns = [.. test.Literals.Select(value => test.Operator.Text switch
         {
             "has" when field.IsAllValues => ValuePattern.OfNetwork(TokenValues.Network(value)),
@@ -74,9 +75,15 @@ internal sealed class ValueTerm
         return [.. found, .. values.Select(value => new FoundValue(value, IsWhole: true))];
     }
 
-    /// <summary>Returns the values that it has matched, and those that it names, such as the account in <c>CORP\bob</c>.</summary>
-    public IEnumerable<string> ListNames() => Matched.Values.Concat(
-        MatchesParts ? [] : _literals.Where(literal => Matched.Values.Any(value => WholeText.Find(value, literal).Any())));
+    /// <summary>Returns the values that it names, and those that it has matched.</summary>
+    public IEnumerable<string> ListNames()
+    {
+        var named = _literals.Zip(_patterns, (text, pattern) => pattern is not null ? pattern.Literal : IsOneValue(text) ? text : null);
+        return named.OfType<string>().Concat(Matched.Values).Where(name => name.Length > 0);
+
+        bool IsOneValue(string text) =>
+            WholeField is null && !(text.Contains('/', StringComparison.Ordinal) && TokenValues.TryNetwork(text, out _));
+    }
 
     // A name can stand for several fields, and a label can be an array.
     private List<string> ComparedIn(List<string> texts)

@@ -1,15 +1,16 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Massif.Events;
 
 namespace Massif.Cep.Erasures;
 
 /// <summary>Tells where a word, address or number begins and ends in a text of unknown format.</summary>
 /// <remarks>In doubt, a value is longer: what an erasure leaves out can be erased later, but not the other way around.</remarks>
-public static partial class WholeText
+internal static partial class WholeText
 {
     /// <summary>The expression for a character that a value can have.</summary>
-    internal const string ValueCharacter = @"[\w.@+'%-]";
+    public const string ValueCharacter = @"[\w.@+'%-]";
 
     private const string Joiners = ".@+'%-", AddressJoiners = ".";
     private const int MaxGroupLength = 4; // Between the colons of an address or a time.
@@ -29,17 +30,19 @@ public static partial class WholeText
         return Uri.UnescapeDataString(Encoding.UTF8.GetString(bytes, 0, length));
     }
 
-    /// <summary>Returns each whole occurrence of a value, in any letter case, as the text spells it.</summary>
-    public static IEnumerable<string> Find(string text, string value)
+    /// <summary>Returns whether a text has a value as a whole, in any letter case.</summary>
+    public static bool Has(string text, string value)
     {
+        var isAddress = IpAddress.TryParse(value, out _);
         for (var at = Next(0); at >= 0; at = Next(at + 1))
-            if (Extend(text, at, at + value.Length) == (at, at + value.Length)) yield return text.Substring(at, value.Length);
+            if (Extend(text, at, at + value.Length, isAddress) == (at, at + value.Length)) return true;
+        return false;
 
         int Next(int from) => value.Length == 0 ? -1 : text.IndexOf(value, from, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>Returns the bounds of the value that contains a part of a text. They are the part's own if it is whole.</summary>
-    internal static (int Start, int End) Extend(string text, int start, int end, bool isAddress = false)
+    public static (int Start, int End) Extend(string text, int start, int end, bool isAddress = false)
     {
         var joiners = isAddress ? AddressJoiners : Joiners;
         while (start > 0 && Joins(start)) start--;

@@ -3,6 +3,12 @@ using Massif.Events;
 
 namespace Massif.Cep.Erasures;
 
+/// <summary>A term of a query whose values may identify somebody, and not only the kind of the events.</summary>
+/// <param name="Condition">The term in the rule language.</param>
+/// <param name="Names">The values that it names, and those that it has matched.</param>
+/// <param name="HasFurtherConditions">Whether an event must also match other terms.</param>
+public sealed record NamingTerm(string Condition, IReadOnlyList<string> Names, bool HasFurtherConditions);
+
 /// <summary>Selects the events that an erasure takes: those in which its query matches whole values.</summary>
 /// <remarks>It counts the values as it goes, for a preview. Negated terms exclude as much as in a search. Not thread-safe.</remarks>
 public sealed class WholeValues
@@ -49,9 +55,6 @@ public sealed class WholeValues
         }
     }
 
-    /// <summary>Returns the texts of an event in which a word is searched.</summary>
-    public static IReadOnlyList<string> TextsOf(in EventView view) => ValueTerm.AllTextsOf(view);
-
     /// <summary>Returns whether the erasure takes an event for which <see cref="Filter"/> is true, and counts its values.</summary>
     public bool Take(in EventView view)
     {
@@ -68,21 +71,12 @@ public sealed class WholeValues
         return true;
     }
 
-    /// <summary>Returns the matched values that may identify somebody, and not only the kind of the events.</summary>
-    public IReadOnlyList<string> ListCandidates() => ListNames(_ => 0);
+    /// <summary>Returns the terms that are not negated and may identify somebody.</summary>
+    public IReadOnlyList<NamingTerm> ListNamingTerms() => [.. TermsOf(_root, hasFurtherConditions: false)];
 
-    /// <summary>Returns those of them that the erasure is about. Of terms that must all match, that is the rarest.</summary>
-    /// <param name="countOthers">Returns in how many events a value occurs that are not selected.</param>
-    public IReadOnlyList<string> ListNames(Func<string, long> countOthers) =>
-        [.. NamesOf(_root, countOthers).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
-
-    private static List<string> NamesOf(Part part, Func<string, long> countOthers)
-    {
-        if (part.Term is { } term) return term.IsDescriptive ? [] : [.. term.ListNames()];
-        var names = part.Parts.ConvertAll(inner => NamesOf(inner, countOthers)).FindAll(own => own.Count > 0);
-        var chosen = part.IsAny ? names : names.GroupBy(own => own.Sum(countOthers)).MinBy(alike => alike.Key)?.ToList() ?? [];
-        return [.. chosen.SelectMany(own => own)];
-    }
+    private static IEnumerable<NamingTerm> TermsOf(Part part, bool hasFurtherConditions) => part.Term is { IsDescriptive: false } term
+        ? [new($"{part.Node}", [.. term.ListNames()], hasFurtherConditions)]
+        : part.Parts.SelectMany(inner => TermsOf(inner, hasFurtherConditions || !part.IsAny));
 
     private static Dictionary<string, string> ListTypedPatterns(string typed)
     {
@@ -103,7 +97,7 @@ public sealed class WholeValues
         node = node.Unwrapped;
         var condition = ConditionReader.Bind(node, FieldTests.SearchMaker.At(Dialect.Decoded), int.MaxValue).Condition!;
         List<Part> parts = node is AllNode or AnyNode ? [.. node.Children.Select(child => PartOf(child, asTyped))] : [];
-        return new(condition, node is TestNode test ? ValueTerm.Of(test, asTyped) : null, parts, node is AnyNode);
+        return new(node, condition, node is TestNode test ? ValueTerm.Of(test, asTyped) : null, parts);
     }
 
     /// <summary>Returns whether a part that is true stays so if only whole values match.</summary>
@@ -132,8 +126,10 @@ public sealed class WholeValues
         return isWhole;
     }
 
-    private sealed record Part(Condition Condition, ValueTerm? Term, List<Part> Parts, bool IsAny)
+    private sealed record Part(Node Node, Condition Condition, ValueTerm? Term, List<Part> Parts)
     {
+        public bool IsAny => Node is AnyNode;
+
         public bool MatchesParts => Term?.MatchesParts ?? Parts.Exists(part => part.MatchesParts);
     }
 }

@@ -1,12 +1,9 @@
 using System.CommandLine;
-using System.Text;
 using Massif.Admin;
 using Massif.Backup;
-using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -14,14 +11,12 @@ namespace Massif.Cli;
 /// <summary><c>massif erase</c>: deletes the events that a query matches.</summary>
 internal static class EraseCommand
 {
-    private const int PreviewEvents = 3;
-
     private static readonly QueryAdvice Advice = new(Statistics: "An erasure takes only a filter.");
 
     public static Command Create()
     {
         var where = QueryArgument.Argument(
-            Advice, "The events to erase, as for massif search, but without stages. It is not recorded.");
+            Advice, "The events to erase, as for massif search, but it matches only whole values, and has no stages. It is not recorded.");
         var reason = new Option<string?>("--reason")
         {
             Description = "Why they are erased. Required. The ledger records it permanently, so it must not name the person.",
@@ -32,6 +27,7 @@ internal static class EraseCommand
             "erase",
             "Permanently delete the events that a query matches, in the whole retention (docs/operate/erasure.md). " +
             "It shows what it would delete, asks for confirmation, and waits until searches no longer find the events. " +
+            "It exits with 1 if notes, tables or settings still have the value, and lists them. " +
             "All other events stay provable. The ledger records who erased how many events and why, but not what. " +
             "Requires the role admin.")
         {
@@ -50,16 +46,16 @@ internal static class EraseCommand
                 throw Failure.NotDone($"An erasure requires the role admin, which {user.Id} does not have.");
             var range = TimeRange.Of(parse);
             await AwaitEarlierAsync(session, cancel);
-            var events = await new ErasureSearch(session, session.Say)
-                .FindAsync(query.Condition, range.Since, range.Until, cancel);
-            if (events.Count == 0) return Print(parse, session, [], parse.GetValue(json));
-            await session.RequireNoHoldAsync(events, cancel);
-            await PreviewAsync(session, events, cancel);
+            var plan = await ErasurePlan.SearchAsync(session, query, (range.Since, range.Until), session.Say, cancel);
+            await plan.CompleteAsync(cancel);
+            await ErasurePreview.ShowAsync(session, plan, cancel);
+            if (plan.IsEmpty) return await FinishAsync(parse, session, plan, [], parse.GetValue(json), cancel);
             session.Confirm(parse.GetValue(yes));
+            if (!parse.GetValue(yes)) await plan.FindRecordsAsync(cancel);
             return await Report.StepAsync(
                 parse,
-                async () => Print(
-                    parse, session, await EraseAsync(session, parse.GetValue(reason)!, events, cancel), parse.GetValue(json)),
+                async () => await FinishAsync(
+                    parse, session, plan, await EraseAsync(session, parse.GetValue(reason)!, plan, cancel), parse.GetValue(json), cancel),
                 parse.GetValue(json));
         });
         return command.WithExamples(
@@ -81,37 +77,15 @@ internal static class EraseCommand
         if (state.Erasures.Count > 0 && !session.IsDryRun) await SavedErasures.TryUpdateAsync(session, cancel);
     }
 
-    private static async Task PreviewAsync(DomainSession session, List<EventToErase> events, CancellationToken cancel)
-    {
-        var (first, last) = (Rfc3339.ToString(events.Min(one => one.Arrival)), Rfc3339.ToString(events.Max(one => one.Arrival)));
-        session.Say(Invariant($"Events to erase: {events.Count}, received from {first} to {last}. The newest:"));
-        foreach (var (id, _, _, _) in events.TakeLast(PreviewEvents))
-        {
-            var found = await session.Cores.QueryAsync(FeedApi.Event, new(id.Edge, id.Incarnation, id.Seq, id.Index), cancel);
-            if (found is not null)
-                session.Say($"  {EventLine.Of(Encoding.UTF8.GetString(found.Utf8.Span))}");
-        }
-
-        var ids = events.Select(one => $"{one.Id}").ToHashSet();
-        var list = await session.Cores.GetAlarmsAsync(cancel);
-        var alarms = list.Answered
-            ? list.Alarms.Where(alarm => alarm.Events.Any(ids.Contains)).ToList()
-            : throw session.Unknown("the alarms");
-        var deleted = alarms.Count(alarm => alarm.Events.All(ids.Contains));
-        session.Say(Invariant($"Alarms to delete: {deleted}. Alarms that lose some of their events: {alarms.Count - deleted}."));
-        session.Say(ErasureStatusCommand.OutOfReach);
-    }
-
     private static async Task<List<ErasureRecord>> EraseAsync(
-        DomainSession session, string reason, List<EventToErase> events, CancellationToken cancel)
+        DomainSession session, string reason, ErasurePlan plan, CancellationToken cancel)
     {
-        var batches = ErasureOperations.ToBatches(events);
-        if (EventErasure.Split(reason, batches) is [var first, _, ..]
-            && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
-            session.Say(Invariant($"One proposal covers only {first.Events} of them. Once it is applied, run this again."));
+        var parts = EventErasure.Split(reason, ErasureOperations.ToBatches(plan.Events), plan.Quotes);
+        if (parts is [var first, _, ..] && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
+            session.Say(Invariant($"One proposal covers only a part (events: {first.Events}). Once it is applied, run this again."));
         try
         {
-            var made = await session.EraseAsync(reason, batches, cancel);
+            var made = await session.EraseAsync(parts, cancel);
             await SavedErasures.TryUpdateAsync(session, cancel);
             return made;
         }
@@ -122,12 +96,21 @@ internal static class EraseCommand
         }
     }
 
-    private static int Print(ParseResult parse, DomainSession session, List<ErasureRecord> made, bool isJson)
+    private static async Task<int> FinishAsync(
+        ParseResult parse, DomainSession session, ErasurePlan plan, List<ErasureRecord> made, bool isJson, CancellationToken cancel)
     {
         var erased = made.Sum(one => one.Events);
-        if (isJson) Output.PrintJson(parse, new { erased, erasures = made.ConvertAll(one => one.Entry) });
-        else session.Show(erased == 0 ? "No events match, so nothing was erased." : Invariant($"Events erased: {erased}."));
-        if (erased > 0) session.Say("Searches no longer find them. The cores are deleting their bytes; see: massif erase status");
-        return ExitCodes.Ok;
+        if (!isJson) session.Show(made.Count == 0 ? "No events match, so nothing was erased." : Invariant($"Events erased: {erased}."));
+        if (made.Count > 0) session.Say("Searches no longer find them. The cores are deleting their bytes; see: massif erase status");
+        var remaining = await new RemainingPlaces(session, plan, isCarriedOut: true).ListAsync(cancel);
+        if (isJson)
+        {
+            var erasures = made.ConvertAll(one => one.Entry);
+            Output.PrintJson(parse, new { erased, erasures, other_events = plan.Others.Ids.Count, remaining });
+        }
+
+        if (remaining.Count == 0) return ExitCodes.Ok;
+        ErasurePreview.ShowPlaces(session, "The erasure is incomplete. These still have the value:", remaining);
+        return ExitCodes.Failed;
     }
 }

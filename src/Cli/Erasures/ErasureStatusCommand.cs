@@ -12,11 +12,10 @@ namespace Massif.Cli;
 internal static class ErasureStatusCommand
 {
     /// <summary>What no erasure deletes.</summary>
-    public const string OutOfReach = "An erasure cannot reach: outputs, issued proofs and exports, kept evidence, "
-        + "locked objects in the cold store, its replicas and snapshots, old backups, the sources, "
-        + "former instances of cores (replaced, and a warden's nodes/.ID/kept-EPOCH), "
-        + "what users and rules have written, such as notes, blocks, tables and the audit records of searches, "
-        + "and values other than user names that an alarm has from events that it does not list.";
+    public const string OutOfReach = "An erasure cannot reach: what outputs have sent, issued proofs and exports, kept evidence, "
+        + "locked objects in the cold store, its replicas and snapshots, the sources, "
+        + "and former instances of cores (replaced, and a warden's nodes/.ID/kept-EPOCH). "
+        + "Erase from each backup with --backup. massif erase lists the notes, tables and settings that still have the value.";
 
     public static Command Create()
     {
@@ -24,7 +23,7 @@ internal static class ErasureStatusCommand
         var command = new Command(
             "status",
             "List recent erasures with their stage on each core. verifying: searches may still find the events. hidden: they " +
-            "do not. done: every core has deleted their bytes. refused: nothing was erased.")
+            "do not. done: all nodes have deleted their bytes. refused: nothing was erased.")
         {
             json, new TenantOption(allowsAll: true),
         };

@@ -34,6 +34,8 @@ internal static class LedgerEraseCommand
         });
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
+            if (ledger.Ledger.IsOfTenant && parse.GetValue(ids) is null or [])
+                return await TenantAudit.EraseAsync(parse, ledger.Session, parse.GetValue(entries)!, parse.GetValue(yes), cancel);
             var byTenant = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
             var indexes = byTenant.SelectMany(own => own).Order().ToList();
             ledger.Session.Say($"This permanently deletes the content of these entries: {new Erasure(indexes).List}.");

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
+using Massif.Admin;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Ledger;
@@ -27,7 +28,10 @@ internal static class LedgerListCommand
         {
             if (result.GetResult(from)?.Tokens is [{ Value: ['-', ..] }]) result.AddError("--from must not be negative.");
         });
-        return LedgerView.Bind(command, async (parse, ledger, cancel) =>
+        return LedgerView.Bind(command, ListAsync, ListInTenantAsync)
+            .WithExamples("massif ledger ls --kind decision", "massif ledger ls --kind alarm --json | jq -r .body");
+
+        async Task<int> ListAsync(ParseResult parse, LedgerView ledger, CancellationToken cancel)
         {
             var reader = ledger.Reader;
             var (first, wanted) = (Math.Max(parse.GetValue(from), await audit.FirstAsync(parse, reader, cancel)), parse.GetValue(kind));
@@ -37,14 +41,30 @@ internal static class LedgerListCommand
             {
                 var isErased = entry.Leaf.IsErasable && erased.Contains(entry.Index);
                 var missing = isErased ? "erased" : entry is { Body: null, Leaf.Commitment: not null } ? "unavailable" : null;
-                var shown = isErased ? entry with { Body = null } : entry;
-                if (!audit.Accepts(parse, shown)) continue;
-                if (parse.GetValue(json)) Output.PrintJson(parse, ToJson(shown, missing));
-                else await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Printable(ToLine(shown, missing)));
+                await PrintAsync(parse, isErased ? entry with { Body = null } : entry, missing);
             }
 
             return ExitCodes.Ok;
-        }).WithExamples("massif ledger ls --kind decision", "massif ledger ls --kind alarm --json | jq -r .body");
+        }
+
+        async Task<int> ListInTenantAsync(ParseResult parse, LedgerSession ledger, CancellationToken cancel)
+        {
+            if (parse.GetValue(kind) != LeafKind.Audit) throw Failure.NotDone("The key of a tenant can list only --kind audit.");
+            foreach (var entry in await TenantAudit.ListAsync(ledger.Session, cancel))
+            {
+                if (entry.Index < parse.GetValue(from) || entry.Leaf.When < parse.GetValue(audit.Since)) continue;
+                await PrintAsync(parse, entry, missing: null);
+            }
+
+            return ExitCodes.Ok;
+        }
+
+        async Task PrintAsync(ParseResult parse, LedgerEntry entry, string? missing)
+        {
+            if (!audit.Accepts(parse, entry)) return;
+            if (parse.GetValue(json)) Output.PrintJson(parse, ToJson(entry, missing));
+            else await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Printable(ToLine(entry, missing)));
+        }
     }
 
     private static string? IdOf(LedgerEntry entry) =>

@@ -10,7 +10,12 @@ namespace Massif.Cli;
 internal sealed record LedgerView(Checkpoint Checkpoint, LedgerReader Reader, Action<string> Messages)
 {
     /// <summary>Adds the options that select the cores or a copy, and an action. Missing data is reported, with exit code 1.</summary>
-    public static Command Bind(Command command, Func<ParseResult, LedgerView, CancellationToken, Task<int>> run)
+    /// <param name="command">The command.</param>
+    /// <param name="run">The action.</param>
+    /// <param name="runInTenant">The action for the key of a tenant, which cannot read tiles; null if there is none.</param>
+    public static Command Bind(
+        Command command, Func<ParseResult, LedgerView, CancellationToken, Task<int>> run,
+        Func<ParseResult, LedgerSession, CancellationToken, Task<int>>? runInTenant = null)
     {
         var options = new LedgerOptions(command, "With --copy: verify the copy with this policy, instead of the keys in the domain.");
         command.Validators.Add(result =>
@@ -22,6 +27,7 @@ internal sealed record LedgerView(Checkpoint Checkpoint, LedgerReader Reader, Ac
             parse,
             async cores =>
             {
+                if (runInTenant is not null && cores.Ledger.IsOfTenant) return await runInTenant(parse, cores, cancel);
                 var checkpoint = await cores.Ledger.GetCheckpointAsync(cancel);
                 return await run(parse, new(checkpoint, await cores.Ledger.OpenAsync(checkpoint, cancel), cores.Session.Say), cancel);
             },

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Contracts;
@@ -44,6 +45,9 @@ public static class AuditAction
 /// <param name="Action">One of <see cref="AuditAction"/>.</param>
 public sealed record AuditRecord(DateTimeOffset Time, string Action)
 {
+    /// <summary>Gets the names of the <see cref="Details"/> that have what somebody searched for.</summary>
+    public static IReadOnlyList<string> QueryDetails { get; } = ["where", "stages", "sql", "value"];
+
     /// <summary>Gets who says so, such as <c>core/core1</c>. The replicas set it from the signature.</summary>
     public string? Claimant { get; init; }
 
@@ -80,6 +84,15 @@ public sealed record AuditRecord(DateTimeOffset Time, string Action)
 
     /// <summary>Returns one line of JSON in ASCII, without a line feed.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AuditJsonContext.Default.AuditRecord);
+
+    /// <summary>Returns the tenant that it concerns: the owner of the key, or else the tenant whose data was read.</summary>
+    public string FindTenant()
+    {
+        // A denied request can name any tenant. A count has the tenant after its route.
+        var named = Details?.ContainsKey("denied") == false ? Details.GetValueOrDefault("tenant") : null;
+        var counted = Counts?.Keys.Select(name => name.Split(" @") is [_, var tenant] ? tenant : null).Distinct().ToList();
+        return Owner ?? named ?? (counted is [{ } only] ? only : DomainTenant.DefaultName);
+    }
 
     /// <summary>Returns whether it is about a console user or an API client of this name.</summary>
     public bool IsAbout(string name) => User == name || Client == name || Client?.Split('/')[^1] == name;

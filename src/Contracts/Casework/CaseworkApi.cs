@@ -5,6 +5,9 @@ namespace Massif.Contracts;
 /// <summary>The route of cases: the incidents on which analysts have worked.</summary>
 public static class CaseworkApi
 {
+    /// <summary>The <c>include</c> that selects every case.</summary>
+    public const string All = "all";
+
     /// <summary>Gets <c>GET /v1/casework</c>.</summary>
     public static ApiEndpoint<CaseworkRequest, CaseworkResponse> Get { get; } =
         new("getCasework", "/v1/casework", "Get the notes and attachments of incidents")
@@ -17,7 +20,8 @@ public static class CaseworkApi
 
 /// <summary>Selects cases.</summary>
 /// <param name="Id">An incident or alarm ID, or a prefix. If absent, the cases whose alarms are all evicted, without entries.</param>
-public sealed record CaseworkRequest([MaxLength(32)] string? Id = null);
+/// <param name="Include">With <c>all</c>, every case with its entries. Requires feature level 5.</param>
+public sealed record CaseworkRequest([MaxLength(32)] string? Id = null, [AllowedValues(CaseworkApi.All)] string? Include = null);
 
 /// <summary>The selected cases.</summary>
 /// <param name="Version">Rises with every change of a case.</param>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -13,6 +14,9 @@ public static class ErasureApi
 
     /// <summary>The member with the position of the batch, in each event that such a search returns.</summary>
     public const string PositionField = "massif.position";
+
+    /// <summary>The member with the event itself, from <see cref="Feature.ErasedNames"/> on.</summary>
+    public const string EventField = "event";
 
     /// <summary>Gets <c>GET /v1/erasures</c>.</summary>
     public static ApiEndpoint<Empty, ErasuresResponse> List { get; } =
@@ -57,7 +61,7 @@ public sealed record ErasuresResponse(
         ArgumentNullException.ThrowIfNull(core);
         ArgumentNullException.ThrowIfNull(erasure);
         if (erasure.Pending > 0) return ErasureStage.Verifying;
-        if (erasure.Refused == erasure.Events) return ErasureStage.Refused;
+        if (erasure.Refused > 0 && erasure.Refused == erasure.Events) return ErasureStage.Refused;
         if (erasure.Redacted <= Math.Max(Done, core.Deleted)) return ErasureStage.Done;
         return erasure.Redacted <= core.Hidden ? ErasureStage.Hidden : ErasureStage.Verifying;
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Massif.Configuration;
 using Massif.Domain;
 using static System.FormattableString;
@@ -62,24 +63,30 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     /// <summary>Gets the number of events.</summary>
     public int Events => Batches.Sum(batch => batch.Indexes.Length);
 
+    /// <summary>Gets what else has the erased value; null for nothing. With these, there may be no batches.</summary>
+    public ErasedQuotes? Quotes { get; init; }
+
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
-    public static EventErasure? Parse(string text, ConfigErrors errors)
+    public static EventErasure? Parse(string text, ConfigErrors errors) => Parse(text, errors, allowsQuotes: true);
+
+    /// <summary>The same, for a domain that may lack <see cref="Feature.ErasedNames"/>.</summary>
+    public static EventErasure? Parse(string text, ConfigErrors errors, bool allowsQuotes)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        var written = DecisionJson.TryRead<Written>(text, errors);
+        var written = allowsQuotes ? DecisionJson.TryRead<WithQuotes>(text, errors) : DecisionJson.TryRead<Written>(text, errors);
         var error = written is null ? "expected a JSON object with reason and batches" : FindError(written);
         var batches = error is null ? written!.Batches.Select(ErasedEvents.Parse).OfType<ErasedEvents>().ToList() : [];
         if (error is null && batches.Count < written!.Batches.Count)
             error = "a batch must be a position, a channel, a time in seconds and ascending indexes, as in: 1207 default 1798761600 0-5,9";
         if (error is null && batches.DistinctBy(batch => (batch.Position, batch.Channel)).Count() < batches.Count)
             error = "a channel of a batch is listed twice";
-        if (error is null) return new(written!.Reason, batches);
+        if (error is null) return new(written!.Reason, batches) { Quotes = (written as WithQuotes)?.Quotes };
         errors.Add(DecisionKind.Erasure, 0, "", error);
         return null;
     }
 
     /// <summary>Divides any number of batches among as few decisions as their limits allow.</summary>
-    public static IReadOnlyList<EventErasure> Split(string reason, IEnumerable<ErasedEvents> batches)
+    public static IReadOnlyList<EventErasure> Split(string reason, IEnumerable<ErasedEvents> batches, ErasedQuotes? quotes = null)
     {
         ArgumentNullException.ThrowIfNull(batches);
         var (parts, length) = (new List<List<ErasedEvents>>(), 0);
@@ -96,37 +103,63 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
             length += own;
         }
 
-        return parts.ConvertAll(part => new EventErasure(reason, part));
+        var erasures = parts.ConvertAll(part => new EventErasure(reason, part));
+        foreach (var some in quotes?.Split() ?? [])
+        {
+            // The largest quotes take less than half of a decision.
+            if (erasures is [.., { Quotes: null } last] && length <= MaxListLength / 2) erasures[^1] = last with { Quotes = some };
+            else erasures.Add(new(reason, []) { Quotes = some });
+        }
+
+        return erasures;
     }
 
     /// <summary>Returns the text of the decision.</summary>
-    public string ToText() => ApiJson.Write(new Written(Reason, [.. Batches.Select(batch => batch.ToString())]));
+    public string ToText() => ApiJson.Write(new WithQuotes(Reason, [.. Batches.Select(batch => batch.ToString())], Quotes));
 
     /// <summary>Returns the change for the history.</summary>
-    public Change Describe() => Change.Of(ChangeCode, ("events", Events), ("reason", Reason));
+    public Change Describe() => Change.Of(ChangeCode, ("events", Events), ("reason", Reason))
+        .With(("audit_records", Quotes?.AuditRecords.Count), ("alarms", Quotes?.Alarms.Count));
 
     private static string? FindError(Written written)
     {
-        if (written.Batches.Count is 0 or > MaxBatches) return Invariant($"an erasure names 1 to {MaxBatches} batches");
+        var quotes = (written as WithQuotes)?.Quotes;
+        if (written.Batches.Count > MaxBatches || (written.Batches.Count == 0 && quotes is null))
+            return Invariant($"an erasure names 1 to {MaxBatches} batches");
+        if (quotes?.FindError() is { } error) return error;
         return written.Batches.Sum(line => line?.Length ?? 0) > MaxListLength
             ? Invariant($"the batches of an erasure must not exceed {MaxListLength} characters")
             : WriteOffRequest.CheckReason(written.Reason);
     }
 
-    private static string? Render(Change change) =>
-        change.Code == ChangeCode ? $"erasure ordered (events: {change["events"]}): {change["reason"]}" : null;
+    private static string? Render(Change change)
+    {
+        var quotes = change["audit_records"] is { } records ? $", audit records: {records}, alarms: {change["alarms"]}" : "";
+        return change.Code == ChangeCode ? $"erasure ordered (events: {change["events"]}{quotes}): {change["reason"]}" : null;
+    }
 
-    private string[] Preview()
+    private string[] Preview() =>
+    [
+        .. Batches.Count == 0 ? [] : new[] { DescribeEvents() },
+        .. Quotes is null ? [] : new[]
+        {
+            Invariant($"permanently erase audit records (count: {Quotes.AuditRecords.Count}) ")
+                + Invariant($"and the values in alarms (count: {Quotes.Alarms.Count})"),
+        },
+        $"reason: {Reason}",
+    ];
+
+    private string DescribeEvents()
     {
         var first = DateTimeOffset.FromUnixTimeSeconds(Batches.Min(batch => batch.Second));
         var last = DateTimeOffset.FromUnixTimeSeconds(Batches.Max(batch => batch.Second));
         var channels = string.Join(", ", Batches.Select(batch => batch.Channel).Distinct().Order(StringComparer.Ordinal));
-        return
-        [
-            Invariant($"permanently erase events (count: {Events}, channels: {channels}, from {first:u} to {last:u})"),
-            $"reason: {Reason}",
-        ];
+        return Invariant($"permanently erase events (count: {Events}, channels: {channels}, from {first:u} to {last:u})");
     }
 
-    private sealed record Written(string Reason, IReadOnlyList<string> Batches);
+    private record Written(string Reason, IReadOnlyList<string> Batches);
+
+    private sealed record WithQuotes(
+        string Reason, IReadOnlyList<string> Batches, [property: JsonPropertyOrder(1)] ErasedQuotes? Quotes = null)
+        : Written(Reason, Batches);
 }

@@ -136,8 +136,8 @@ public static class SearchApi
 /// current ones.
 /// </param>
 /// <param name="Purpose">
-/// With <c>erasure</c>, each event has only its ID, its arrival, its channel and <c>massif.position</c>, and the audit record
-/// omits <c>where</c>. Requires the role admin, and <c>result=events</c> without <c>sort_by</c>.
+/// With <c>erasure</c>, each result has its ID, its arrival, its channel, <c>massif.position</c> and, from feature level 5,
+/// <c>event</c>. The audit record omits <c>where</c>. Requires the role admin, and <c>result=events</c> without <c>sort_by</c>.
 /// </param>
 /// <param name="Expired">
 /// Positions to leave out, in the format of <c>expired</c> in <c>/v1/archive</c>. A core with further holes returns 409. Default:

@@ -66,7 +66,7 @@ public sealed class Redactions
         foreach (var index in newer)
         {
             if (await reader.ReadAsync(index, cancel) is not { Body: { } body } entry) throw Missing(index);
-            all = all.With(new RedactLeaf(index, entry.Leaf).Read(body.Data.Span), isObsolete);
+            all = all.With(new RedactLeaf(index, entry.Leaf).Read(body.Data.Span), isObsolete, leaf: index);
         }
 
         return all;
@@ -142,10 +142,11 @@ public sealed class Redactions
         return item;
     }
 
-    private Redactions With(IEnumerable<Redaction> later, Func<Redaction, bool> isObsolete)
+    // The leaf of an erasure without events has no lines.
+    private Redactions With(IEnumerable<Redaction> later, Func<Redaction, bool> isObsolete, long? leaf = null)
     {
         var (byPosition, positions) = (_byPosition.ToBuilder(), _positions.ToBuilder());
-        var (last, agreedAt, forgotten) = (Last, AgreedAt, Forgotten);
+        var (last, agreedAt, forgotten) = (leaf ?? Last, AgreedAt, Forgotten);
         foreach (var one in later)
         {
             last = Math.Max(last ?? 0, one.Leaf);

@@ -38,7 +38,7 @@ internal sealed class ErasureCleanup(
         Progress = Progress with { Hidden = Math.Max(Progress.Hidden, done), Deleted = Math.Max(Progress.Deleted, done) };
         if (redactions.Last > Progress.Hidden)
         {
-            _sweep ??= await QuoteSweep.RunAsync(ledger.ReadChecked(), redactions, Progress.Hidden, state.Unlinked, cancel);
+            _sweep ??= await QuoteSweep.RunAsync(ledger.ReadChecked(), redactions, Progress.Hidden, state, cancel);
             Entries = _sweep.ListRemaining(ledger.Scrubber.Files, ErasurePost.MaxEntries);
             if (Entries.Count > 0) return "the cores have yet to agree on the ledger's entries that quote the events";
             Progress = Progress with { Hidden = _sweep.Through };

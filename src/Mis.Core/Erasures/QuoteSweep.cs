@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Events;
 using Massif.Ledger;
+using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Erasures;
 
 namespace Massif.Mis.Core.Erasures;
@@ -14,20 +15,33 @@ internal sealed record QuoteSweep(long Through, List<long> Entries)
     /// <param name="reader">The ledger.</param>
     /// <param name="redactions">All redactions.</param>
     /// <param name="after">The redaction up to which that has been done; less than the last.</param>
-    /// <param name="unlinked">The alarms that have lost links or events. All their revisions count.</param>
+    /// <param name="state">Has the audit records to erase, and the alarms that have lost values. All revisions of those count.</param>
     /// <param name="cancel">Cancels the reading.</param>
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
     public static async Task<QuoteSweep> RunAsync(
-        LedgerReader reader, Redactions redactions, long after, IEnumerable<UnlinkedAlarm> unlinked, CancellationToken cancel)
+        LedgerReader reader, Redactions redactions, long after, ErasureState state, CancellationToken cancel)
     {
         var through = redactions.Last!.Value;
-        var position = redactions.All.Where(one => one.Leaf > after).Min(one => one.Position);
+        var naming = state.Erasures
+            .Where(one => one is { Quotes: not null, Batches.Count: 0 } && one.Record.Redacted > after && one.Record.Redacted <= through)
+            .ToList();
+        // An alarm that a decision names can be older than the events.
+        var position = naming.Exists(one => one.Quotes!.Alarms.Count > 0)
+            ? 0
+            : redactions.All.Where(one => one.Leaf > after).Select(one => one.Position).DefaultIfEmpty(ulong.MaxValue).Min();
         var first = await reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
         var entries = new List<long>();
 
         // Two tenants can have alarms with the same ID.
         var tenants = redactions.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf, one => one.TenantName);
-        var alarms = unlinked.Where(one => one.Redaction > after && one.Redaction <= through)
+        foreach (var erasure in naming)
+        {
+            var tenant = tenants[erasure.Record.Redacted] = (await reader.ReadLeafAsync(erasure.Record.Redacted, cancel)).Tenant;
+            foreach (var named in erasure.Quotes!.AuditRecords)
+                if (TenantRecords.Is(await reader.ReadAsync(named.Entry, cancel), named, tenant)) entries.Add(named.Entry);
+        }
+
+        var alarms = state.Unlinked.Where(one => one.Redaction > after && one.Redaction <= through)
             .Select(one => (Tenant: tenants.GetValueOrDefault(one.Redaction), one.Id)).ToHashSet();
         await foreach (var (index, leaf, body) in reader.ReadAsync(first, MayQuote, cancel))
         {

@@ -10,7 +10,9 @@ internal sealed class LedgerModule : CoreModule
     public CoreLedger? Ledger { get; private set; }
 
     public override IEnumerable<ApiEndpoint> Polls =>
-        [LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders, LedgerApi.Quotas, ColdApi.Seals];
+    [
+        LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders, LedgerApi.Quotas, ColdApi.Seals, LedgerRecordApi.List,
+    ];
 
     public override void Open(CoreContext core)
     {

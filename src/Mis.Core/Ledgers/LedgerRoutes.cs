@@ -39,24 +39,35 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         Map(LedgerApi.Decisions, async call => JsonSerializer.SerializeToUtf8Bytes(
             new LedgerEntries(await new LedgerLookup(Ledger, call.Model, call.Scope).FindDecisionsAsync(call.Request, call.Cancel)),
             ApiJson.Options));
+        api.Map(LedgerRecordApi.List, call => api.Trust.MayErase(ApiClients.Of(call.Context).Operator)
+            ? SendAsync(LedgerRecordApi.List, call, ListRecordsAsync)
+            : ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status403Forbidden, "this requires an operator with the role admin"));
     }
 
     private void Map<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task<byte[]>> read)
         where TRequest : class
-        where TResponse : class => api.Map(endpoint, async call =>
+        where TResponse : class => api.Map(endpoint, call => SendAsync(endpoint, call, read));
+
+    private async Task SendAsync<TRequest>(ApiEndpoint endpoint, ApiCall<TRequest> call, Func<ApiCall<TRequest>, Task<byte[]>> read)
+    {
+        call.Context.Response.Headers.CacheControl = "no-store"; // Even a tile changes after a disaster recovery.
+        try
         {
-            call.Context.Response.Headers.CacheControl = "no-store"; // Even a tile changes after a disaster recovery.
-            try
-            {
-                await api.Responses.AnswerBytesAsync(
-                    call.Context, endpoint.MediaType!, async body => body.Write(await read(call)), call.Cancel);
-            }
-            catch (LedgerGapException missing)
-            {
-                var status = missing.IsDamage ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status404NotFound;
-                await ApiAnswers.ErrorAsync(call.Context, status, missing.Message);
-            }
-        });
+            await api.Responses.AnswerBytesAsync(
+                call.Context, endpoint.MediaType!, async body => body.Write(await read(call)), call.Cancel);
+        }
+        catch (LedgerGapException missing)
+        {
+            var status = missing.IsDamage ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status404NotFound;
+            await ApiAnswers.ErrorAsync(call.Context, status, missing.Message);
+        }
+    }
+
+    private async Task<byte[]> ListRecordsAsync(ApiCall<LedgerRecordsRequest> call)
+    {
+        var records = new TenantRecords(Ledger.ReadChecked(), call.Scope.Tenant.Name, call.Scope.IsConfined);
+        return JsonSerializer.SerializeToUtf8Bytes(await records.ListAsync(call.Request, call.Cancel), ApiJson.Options);
+    }
 
     private async Task<LedgerReport?> ReportAsync(ApiCall<LedgerStatusRequest> call)
     {

@@ -104,6 +104,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
         var request = api.Trust.Has(Feature.Slices) ? call.Request : call.Request with { Slice = null };
         var slicesAll = api.Trust.Has(Feature.SlicedResults);
         var parsed = SearchQuery.Read(request, call.Scope, call.Dialect, slicesAll, out var error);
+        if (parsed is not null && request.Purpose is not null && !call.Scope.OmitsContent && api.Trust.Has(Feature.ErasedNames))
+            parsed = parsed with { ContentMember = ErasureApi.EventField };
         if (isMerge && request.Result != "rows") error = "a merge requires result=rows";
         if (isMerge && !slicesAll) error = Feature.SlicedResults.UpgradeMessage("a merge requires");
         if (parsed is null || error.Length > 0)

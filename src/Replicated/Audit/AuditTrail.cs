@@ -40,6 +40,9 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     /// <summary>Gets the quotas of the ledger, which set the rate; null if the domain has none.</summary>
     internal LedgerQuotas? Quotas { get; init; }
 
+    /// <summary>Gets what assigns records to tenants; null without <see cref="Feature.ErasedNames"/>.</summary>
+    internal AuditFiling? Filing { get; init; }
+
     private long NanosecondsPerByte => Math.Max(
         1, 1_000_000_000 / (Quotas is null ? BytesPerSecond : Quotas.Limits.Audit * 1024L * 1024 / TimeSpan.SecondsPerDay / 10 * 10));
 
@@ -73,7 +76,9 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         foreach (var record in records)
         {
             var owner = OwnerOf(Claim.IsCore(account.Claimant) ? record.Client : account.Claimant);
-            ledger.Add(LeafKind.Audit, [field], (record with { Claimant = account.Claimant, Owner = owner }).ToJson());
+            var claimed = record with { Claimant = account.Claimant, Owner = owner };
+            var (tenant, filed) = Filing?.File(claimed, time) ?? (DomainTenant.DefaultName, claimed);
+            ledger.Add(LeafKind.Audit, Leaf.FieldsOf(tenant, field), filed.ToJson());
         }
     }
 

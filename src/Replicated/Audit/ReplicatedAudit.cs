@@ -8,6 +8,13 @@ internal static class ReplicatedAudit
 {
     public static StateModule Create(ModuleSet state) => new(
         Feature.Audit,
-        [new AuditTrail(state.Domain, state.Get<AgreedLedger>(), state.Counters) { Quotas = state.Find<LedgerQuotas>() }], [],
+        [
+            new AuditTrail(state.Domain, state.Get<AgreedLedger>(), state.Counters)
+            {
+                Quotas = state.Find<LedgerQuotas>(),
+                Filing = state.Domain.Has(Feature.ErasedNames) ? new(state) : null,
+            },
+        ],
+        [],
         [new("audit accounts, with their copies", 4 * (256 + (20L * AuditTrail.ClaimsKept)) * state.Signers)]);
 }

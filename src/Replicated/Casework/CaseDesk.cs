@@ -40,6 +40,9 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
         return new(Files.LastChange, Files.Dropped, [.. files]);
     }
 
+    public CaseworkResponse ListAll() =>
+        new(Files.LastChange, Files.Dropped, [.. Files.Parts.Select(part => part.File.Incident).Distinct().Select(Files.Join)]);
+
     public string? WhyFull(string incident, string user) => Files.HasRoom(incident, user) ? null
         : Files.IsFullFor(user) ? $"open cases fill the store of {SizeText.Of(Files.ByteLimit)}; close some, without a note"
         : $"the case {incident} has reached its limit of {SizeText.Of(Files.PartByteLimit)}; " +

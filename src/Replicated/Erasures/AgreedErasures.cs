@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Alarms;
@@ -25,6 +26,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>The most alarms of each kind in <see cref="ErasureState.Unlinked"/>. Others keep their ledger entries.</summary>
     public const int MaxUnlinked = 4_096;
 
+    /// <summary>The most audit records and alarms that unfinished erasures name, in all and of one tenant.</summary>
+    public const int MaxQuotes = 32 * ErasedQuotes.MaxItems, MaxQuotesPerTenant = 4 * ErasedQuotes.MaxItems;
+
     private const int EntriesPerLeaf = 64; // The leaves of the right edge are in the replicated state, so each must be short.
 
     private readonly DomainDescription _domain;
@@ -48,6 +52,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         Erasures = [.. Current.Erasures.Where(one => _stateOf(one.Tenant) is not null).Select(one => one with { Votes = [] })],
         Reports = [.. Current.Reports.Where(one => IsCore(one.Progress.Core)).Select(one => one with { Entries = [] })],
     });
+
+    /// <summary>Gets whether erasures also reach what has an erased value without listing an erased event.</summary>
+    internal bool ErasesNames => _domain.Has(Feature.ErasedNames);
 
     /// <summary>Returns what the readers of a tenant see.</summary>
     public ErasuresResponse Describe(ushort tenant)
@@ -106,12 +113,14 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>Returns why a tenant cannot begin an erasure yet; null if it can.</summary>
     internal Rejection? CheckRoom(ushort tenant, EventErasure request)
     {
+        if (request.Quotes is { } quotes && CheckRecords(tenant, quotes.AuditRecords) is { } rejection) return rejection;
         var open = InEpoch.Erasures.Where(one => one.Batches.Count > 0).ToList();
         var own = open.FindAll(one => one.Tenant == tenant);
         // The digests of two erasures in one batch depend on their order.
         var positions = own.SelectMany(one => one.Batches).Select(line => ErasedEvents.Parse(line)!.Position).ToHashSet();
         var isBlocked = open.Count >= MaxOpen || own.Count >= MaxOpenPerTenant
-            || request.Batches.Any(batch => positions.Contains(batch.Position));
+            || request.Batches.Any(batch => positions.Contains(batch.Position))
+            || (request.Quotes is { Count: var count } && !HasRoomForQuotes(tenant, count));
         return isBlocked ? new(RejectionCodes.Conflict, "an earlier erasure must finish first; see: massif erase status") : null;
     }
 
@@ -125,8 +134,47 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         };
         var erasures = state.Erasures.ToList();
         if (erasures.Count == MaxListed) erasures.RemoveAt(erasures.FindIndex(one => one.Batches.Count == 0));
-        erasures.Add(new(record, tenant, _ledger.LastRedaction ?? 0, [.. request.Batches.Select(batch => $"{batch}")], []));
+        var begun = new StoredErasure(record, tenant, _ledger.LastRedaction ?? 0, [.. request.Batches.Select(batch => $"{batch}")], [])
+        {
+            Quotes = request.Quotes,
+        };
+        erasures.Add(EraseQuotes(begun, hasRedacted: false, ref state));
         Current = state with { Version = state.Version + 1, Erasures = erasures };
+    }
+
+    private static ErasureState WithUnlinked(ErasureState state, long leaf, IEnumerable<(AlarmId Id, bool HasLostEvents)> alarms)
+    {
+        var unlinked = alarms.Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents));
+        var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => one.HasLostEvents);
+        return state with { Unlinked = [.. byKind.SelectMany(alike => alike.Take(MaxUnlinked))] };
+    }
+
+    // The state has no earlier entries. Each core checks their kind, their tenant and their time before it has them erased.
+    private Rejection? CheckRecords(ushort tenant, IReadOnlyList<ErasedRecord> records)
+    {
+        if (records.Any(one => one.Entry >= _ledger.Size)) return Rejection.Invalid("the ledger does not have all of these entries");
+        return _stateOf(tenant)!.Get<AgreedHolds>().Current.Holds.FirstOrDefault(hold => records.Any(one => one.IsHeldBy(hold))) is { } held
+            ? new(RejectionCodes.Forbidden, $"the legal hold {held.Name} covers these audit records; see: massif hold ls")
+            : null;
+    }
+
+    private bool HasRoomForQuotes(ushort tenant, int count)
+    {
+        var erasures = InEpoch.Erasures;
+        return count + erasures.Sum(one => one.Quotes?.Count ?? 0) <= MaxQuotes
+            && count + erasures.Where(one => one.Tenant == tenant).Sum(one => one.Quotes?.Count ?? 0) <= MaxQuotesPerTenant;
+    }
+
+    /// <summary>After the last batch, clears the alarms that an erasure names, and makes the cores look for its audit records.</summary>
+    private StoredErasure EraseQuotes(StoredErasure erasure, bool hasRedacted, ref ErasureState state)
+    {
+        if (erasure is not { Quotes: { } quotes, Batches.Count: 0, Record: var record }) return erasure;
+        if (record.Refused > 0 && record.Refused == record.Events) return erasure with { Quotes = null };
+        var tenant = _stateOf(erasure.Tenant)!;
+        if (!hasRedacted) _ledger.Redact(record.Entry, tenant.Domain.Tenant, []); // The cores report their progress by these leaves.
+        var leaf = _ledger.LastRedaction!.Value;
+        state = WithUnlinked(state, leaf, new QuoteEraser(tenant, []).Clear(quotes.Alarms));
+        return erasure with { Record = record with { Redacted = leaf } };
     }
 
     private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
@@ -134,7 +182,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     private ErasureState WithDone(ErasureState state)
     {
         var done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted));
-        return state with { Done = done, Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done)] };
+        var erasures = state.Erasures
+            .Select(one => one is { Quotes: not null, Batches.Count: 0 } && one.Record.Redacted <= done ? one with { Quotes = null } : one);
+        return state with { Done = done, Erasures = [.. erasures], Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done)] };
     }
 
     private void Vote(string core, ErasurePost post)
@@ -149,16 +199,13 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (round.Agreed.Count > 0)
         {
             _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
-            var leaf = _ledger.LastRedaction!.Value;
-            var unlinked = new QuoteEraser(tenant, round.Agreed).Run()
-                .Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents));
-            var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => one.HasLostEvents);
-            state = state with { Unlinked = [.. byKind.SelectMany(alike => alike.Take(MaxUnlinked))] };
+            state = WithUnlinked(state, _ledger.LastRedaction!.Value, new QuoteEraser(tenant, round.Agreed).Run());
         }
 
         // One that repeats an earlier erasure is done only when that is.
         var redacted = round.Agreed.Count > 0 ? _ledger.LastRedaction!.Value : round.HasRepeated ? before.After : 0;
         after = after with { Record = after.Record with { Redacted = Math.Max(redacted, after.Record.Redacted) } };
+        after = EraseQuotes(after, hasRedacted: round.Agreed.Count > 0, ref state);
 
         Current = state with
         {

@@ -16,7 +16,7 @@ internal sealed class ErasureHandler(AgreedErasures erasures, ushort tenant, Agr
 {
     private const long Second = 1_000_000_000;
 
-    protected override EventErasure? Parse(string text, ConfigErrors errors) => EventErasure.Parse(text, errors);
+    protected override EventErasure? Parse(string text, ConfigErrors errors) => EventErasure.Parse(text, errors, erasures.ErasesNames);
 
     protected override Rejection? Validate(EventErasure request, DecisionContext context)
     {

@@ -18,7 +18,9 @@ public sealed record ErasureState(
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
         .With<UnlinkedAlarm>("id redaction has_lost_events")
-        .With<StoredErasure>("record tenant after batches votes")
+        .With<StoredErasure>("record tenant after batches votes quotes")
+        .With<ErasedQuotes>("audit_records alarms")
+        .With<ErasedRecord>("entry second")
         .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
         .With<StoredVote>("batch core finding digest")
         .With<ErasureReport>("progress entries");
@@ -37,7 +39,11 @@ public sealed record UnlinkedAlarm(string Id, long Redaction, bool HasLostEvents
 /// <param name="Batches">The lines of the decision that are neither redacted nor refused yet.</param>
 /// <param name="Votes">The last vote of each core on each of those.</param>
 public sealed record StoredErasure(
-    ErasureRecord Record, ushort Tenant, long After, IReadOnlyList<string> Batches, IReadOnlyList<StoredVote> Votes);
+    ErasureRecord Record, ushort Tenant, long After, IReadOnlyList<string> Batches, IReadOnlyList<StoredVote> Votes)
+{
+    /// <summary>Gets what else it erases after its last batch; null for nothing, and once it is done.</summary>
+    public ErasedQuotes? Quotes { get; init; }
+}
 
 /// <summary>A vote, without its text.</summary>
 /// <param name="Batch">The position and the channel.</param>

@@ -32,6 +32,9 @@ internal sealed class HeldAlarms(AlarmStore store, AgreedHolds holds)
         return null;
     }
 
+    /// <summary>Returns whether any hold covers an alarm.</summary>
+    public bool Contains(Alarm alarm) => holds.Current.Holds.Any(hold => Covers(hold, alarm));
+
     /// <summary>Returns whether a hold covers an alarm, given its channels and the period of its events.</summary>
     /// <remarks>Holds go by arrival. Of replayed events, an alarm knows only that they arrived after their own times.</remarks>
     public static bool Covers(LegalHold hold, IEnumerable<string> channels, long first, long last, bool isReplayed) => channels

@@ -1,10 +1,14 @@
 using Massif.Cep;
+using Massif.Cep.Schedules;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Casework;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Modules;
 using Massif.Replicated.Schedules;
+using Massif.Replicated.Tables;
 using Massif.Replicated.Topics;
 
 namespace Massif.Replicated.Erasures;
@@ -20,6 +24,8 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
     private readonly AlarmStore _store = state.Get<AlarmTriage>().Store;
     private readonly AgreedIncidents _incidents = state.Get<AgreedIncidents>();
     private readonly Correlation _correlation = state.Get<Correlation>();
+    private readonly HeldAlarms _held = new(state.Get<AlarmTriage>().Store, state.Get<AgreedHolds>());
+    private readonly bool _erasesNames = state.Domain.Has(Feature.ErasedNames);
     private readonly Dictionary<AlarmId, IReadOnlyList<AlarmKeyField>> _shortenedKeys = []; // Empty for a deleted alarm.
     private readonly List<(AlarmId, bool HasLostEvents)> _unlinked = [];
 
@@ -28,11 +34,19 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
     {
         _incidents.EraseLinks(_finder.IsSupplied);
         foreach (var id in _store.ListIds()) EraseFrom(id);
-        foreach (var id in _correlation.Erase(IsErased, _shortenedKeys.Keys.ToHashSet())) _incidents.ForgetEntities(id);
-        EraseCopiesInCases();
+        EraseKeysElsewhere();
+        if (_erasesNames) RemoveLookedUpTables();
         state.Get<AgreedSchedules>().RunAgain();
         var places = agreed.SelectMany(one => one.Redaction.Indexes, (one, index) => (one.Redaction.Position, index)).ToHashSet();
         state.Get<AgreedRetained>().Erase(origin => places.Contains((origin.Position, origin.Index)));
+        return _unlinked;
+    }
+
+    /// <summary>Removes all values from some alarms that are not on hold, and from their copies in cases. Returns those alarms.</summary>
+    public List<(AlarmId Id, bool HasLostEvents)> Clear(IEnumerable<string> alarms)
+    {
+        foreach (var id in alarms.Select(CaseDesk.IdOf).Distinct().Where(_store.Has)) Clear(id, _store.ReadRevisions(id));
+        EraseKeysElsewhere();
         return _unlinked;
     }
 
@@ -51,11 +65,45 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
             if (!isEvident) _unlinked.Add((id, HasLostEvents: true));
             EraseEvents(id, revisions);
         }
+        else if (_erasesNames && LooksUp(revisions[^1]) && _finder.NamesUser(revisions[^1]))
+        {
+            Clear(id, revisions);
+        }
         else if (_finder.HasLink(revisions))
         {
             if (revisions.Exists(one => one.Links.Any(IsErasedLeaseOrLogin))) _unlinked.Add((id, HasLostEvents: false));
             _store.Replace(revisions.ConvertAll(one => WithLinks(one, one.Links.RemoveAll(_finder.IsSupplied))));
             _incidents.ForgetEntities(id);
+        }
+    }
+
+    private bool LooksUp(Alarm alarm) => _correlation.Rules.Find(alarm.RuleId)?.Search is ScheduledSearch { Lookups.IsEmpty: false };
+
+    private void Clear(AlarmId id, List<Alarm> revisions)
+    {
+        if (_held.Contains(revisions[^1])) return;
+        _store.Replace(revisions.ConvertAll(one => WithLinks(one.Without(IsErased, keepsAddresses: false), [])));
+        _incidents.ForgetEntities(id);
+        _shortenedKeys[id] = [];
+        _unlinked.Add((id, HasLostEvents: true));
+    }
+
+    private void EraseKeysElsewhere()
+    {
+        foreach (var id in _correlation.Erase(IsErased, _shortenedKeys.Keys.ToHashSet())) _incidents.ForgetEntities(id);
+        EraseCopiesInCases();
+    }
+
+    // The rules that read such a table then wait until it is filled again. Its old rows would put the name into new alarms.
+    private void RemoveLookedUpTables()
+    {
+        var tables = state.Get<AgreedTables>();
+        var searches = _correlation.Rules.Rules.Select(rule => rule.Search).OfType<ScheduledSearch>()
+            .Where(search => !_correlation.IsDisabled(search.Definition.Id)).ToList();
+        foreach (var filler in searches)
+        {
+            if (filler.Schedule.Into is not { } name || tables.Current.Find(name) is not { Info.Rule: not null }) continue;
+            if (!filler.Lookups.Contains(name) && searches.Exists(reader => reader.Lookups.Contains(name))) tables.Remove(name);
         }
     }
 

@@ -21,6 +21,10 @@ internal sealed class QuoteFinder(IReadOnlyList<AgreedRedaction> agreed)
 
     public bool HasLink(List<Alarm> revisions) => revisions.Exists(one => one.Links.Any(IsSupplied));
 
+    /// <summary>Returns whether an alarm names the user of one of them, at any time.</summary>
+    public bool NamesUser(Alarm alarm) =>
+        alarm.Key.Concat(alarm.Related).Any(field => agreed.Any(one => one.Traces?.HasUser(field.Value) == true));
+
     private bool OmitsEvent(List<Alarm> revisions)
     {
         var latest = revisions[^1];

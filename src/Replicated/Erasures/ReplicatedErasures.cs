@@ -18,7 +18,8 @@ internal static class ReplicatedErasures
         var erasures = new AgreedErasures(provider.Domain, provider.Get<AgreedLedger>(), stateOf);
         var perCore = (VoteBytes * AgreedErasures.MaxOpen * AgreedErasures.Window) + (64 * ErasurePost.MaxEntries);
         var listed = (RecordBytes * AgreedErasures.MaxListed) + (AlarmBytes * AgreedErasures.MaxUnlinked);
-        var bytes = ListBytes + listed + (perCore * provider.Domain.Replicas.Count);
+        var quotes = provider.Domain.Has(Feature.ErasedNames) ? AlarmBytes * AgreedErasures.MaxQuotes : 0;
+        var bytes = ListBytes + listed + quotes + (perCore * provider.Domain.Replicas.Count);
         return new(Feature.Erasure, [erasures], [], [new("erasures in progress, with their copies", bytes)]);
     }
 

@@ -9,8 +9,9 @@ namespace Massif.Integration.Tests.Erasures;
 public sealed class EraseTests : IAsyncLifetime
 {
     private const string Person = "zqxjkvwb", Own = "203.0.113.9", Shared = "203.0.113.10";
+    private const string Shop = "<14>Nov 21 11:15:50 web-1 shop:";
 
-    // Finds the person's events without the name, which the audit would record.
+    // Finds the person's events without the name, which the audit would record again.
     private const string Others = "Failed NOT user.name:root";
 
     private LiveDomain It { get; } = new();
@@ -23,6 +24,7 @@ public sealed class EraseTests : IAsyncLifetime
     public async Task Events_are_erased_while_a_core_is_down_and_their_neighbors_stay_provable()
     {
         await It.ChangeAsync("domain", "add", "operator", "reader", "--role", "analyst"); // So there is the journal of a past epoch.
+        await SendAsync([$"{Shop} order of jimbob@example.org", $"{Shop} GET /?to=bob%40example.org"]);
         await SendAsync([.. Attack(Own, Person, 6), .. Attack(Shared, Person, 1), .. Attack(Shared, "root", 6)]);
         await Wait.UntilAsync(async () => await CountAsync("Failed") == "13", () => "the events are not searchable");
         await Wait.UntilAsync(async () => (await AlarmsAsync()).Contains(Shared, StringComparison.Ordinal), () => "an alarm is missing");
@@ -37,7 +39,10 @@ public sealed class EraseTests : IAsyncLifetime
         Assert.Contains("Events to erase: 7,", preview.Error, StringComparison.Ordinal);
         Assert.Contains("Alarms to delete: 1. Alarms that lose some of their events: 1.", preview.Error, StringComparison.Ordinal);
         Assert.Equal("7", await CountAsync(Others));
+        await CheckWholeValuesAsync();
+        await CheckOpenCaseAsync();
 
+        Assert.Equal("7", await CountAsync($"user.name:{Person}")); // Its audit records are still waiting when the erasure begins.
         Assert.Contains("Events erased: 7.", await It.RunAsync("erase", $"user.name:{Person}", "--reason", "Request 14", "--yes"));
         await CheckHiddenAsync(erased, neighbor);
         Assert.Contains("No events match", await It.RunAsync("erase", $"user.name:{Person}", "--reason", "Again", "--yes"));
@@ -83,10 +88,31 @@ public sealed class EraseTests : IAsyncLifetime
         Assert.Equal(code, refused.Code);
     }
 
+    private async Task CheckWholeValuesAsync()
+    {
+        await File.WriteAllTextAsync(It.At("owners.csv"), "mail,team\neve@example.org,sales\n");
+        await It.RunAsync("table", "set", "owners", It.At("owners.csv"), "--key", "mail", "--yes");
+        var (code, output, error) = await It.TryAsync("erase", "bob@example.org OR eve@example.org", "--reason", "No", "--dry-run");
+        Assert.Contains("No events match", output, StringComparison.Ordinal);
+        Assert.Matches(@"longer value: 1\.\s+1  jimbob@example\.org", error);
+        Assert.Contains("massif erase '\"bob%40example.org\"'", error, StringComparison.Ordinal);
+        Assert.Contains("the table owners (rows: 1)", error, StringComparison.Ordinal);
+        Assert.Equal(1, code);
+    }
+
+    private async Task CheckOpenCaseAsync()
+    {
+        var alarm = (await AlarmsAsync()).Split('\n').First(line => line.Contains(Own, StringComparison.Ordinal));
+        var incident = JsonElement.Parse(alarm).GetProperty("incident").GetString()!;
+        await It.RunAsync("incident", "ack", incident, "--yes");
+        await RefuseAsync(1, incident, Person);
+        await It.RunAsync("incident", "close", incident, "--yes");
+    }
+
     private async Task CheckHiddenAsync(string erased, string neighbor)
     {
         Assert.Equal("0", await CountAsync(Others));
-        var alarms = await It.RunAsync("alarm", "ls", "--json");
+        var alarms = await It.RunAsync("alarm", "ls", "--json", "--all");
         Assert.Contains(Shared, alarms, StringComparison.Ordinal);
         Assert.DoesNotContain(Own, alarms, StringComparison.Ordinal);
         Assert.DoesNotContain(Person, alarms + await It.RunAsync("ledger", "ls", "--kind", "alarm", "--json"), StringComparison.Ordinal);

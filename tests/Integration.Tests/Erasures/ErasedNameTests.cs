@@ -89,7 +89,8 @@ public sealed class ErasedNameTests : IAsyncLifetime
         var scheduled = alarms.Split('\n').First(line => line.Contains("first-user", StringComparison.Ordinal));
         var id = JsonElement.Parse(scheduled).GetProperty("id").GetString()!;
         await It.InAcmeAsync("incident", "comment", id, "--text", "Looking");
-        Assert.Contains(Subject, await It.InAcmeAsync("search", "Failed", "--count-by", "user.name"), StringComparison.Ordinal);
+        await It.InAcmeAsync("incident", "close", id, "--yes");
+        Assert.Contains(Subject, await It.InAcmeAsync("search", Subject, "--count-by", "user.name"), StringComparison.Ordinal);
         return id;
     }
 
@@ -97,7 +98,8 @@ public sealed class ErasedNameTests : IAsyncLifetime
     {
         string[][] commands =
         [
-            ["alarm", "ls", "--json"], ["incident", "ls", "--json"], ["incident", "ls"], ["incident", "show", incident],
+            ["alarm", "ls", "--json", "--all"], ["incident", "ls", "--json", "--all"], ["incident", "ls", "--all"],
+            ["incident", "show", incident],
             ["incident", "report", incident], ["fields"], ["search", "Failed"], ["search", "Failed", "--count-by", "user.name"],
             ["ledger", "ls", "--json"], ["history"],
         ];
@@ -109,7 +111,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
             Assert.DoesNotContain(Subject, output + error, StringComparison.Ordinal);
         }
 
-        var alarms = await It.InAcmeAsync("alarm", "ls", "--json");
+        var alarms = await It.InAcmeAsync("alarm", "ls", "--json", "--all");
         Assert.All([Shared, Leased, incident], kept => Assert.Contains(kept, alarms, StringComparison.Ordinal));
     }
 

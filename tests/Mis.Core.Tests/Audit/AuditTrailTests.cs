@@ -43,6 +43,29 @@ public sealed class AuditTrailTests : IDisposable
         Assert.Empty(_test.Snapshot().Single(state => state.Name == "receipts").Bytes);
     }
 
+    [Theory]
+    [InlineData("operator/eve", null, false, "acme")]
+    [InlineData("operator/ann", "acme", false, "acme")]
+    [InlineData("operator/ann", "acme", true, "default")]
+    [InlineData("operator/ann", "unknown", false, "default")]
+    public void A_leaf_belongs_to_the_tenant_that_it_concerns(string client, string? named, bool isDenied, string tenant)
+    {
+        _test = new(_domain = DomainIn(1, FeatureLevels.Level5), ledger: _ledger);
+        Assert.Null(Order(Sign(Core, LineOfSearch(client, named, isDenied))));
+        Assert.Equal(tenant, _ledger.Leaves.Single(leaf => leaf.Kind == LeafKind.Audit).Tenant);
+        Assert.Equal("jdoe", _ledger.Records[0].Details!["where"]);
+    }
+
+    [Fact]
+    public void A_record_that_arrives_after_the_removal_of_its_tenant_keeps_no_name()
+    {
+        _domain = DomainEdit.WithTenants(DomainIn(1, FeatureLevels.Level5), [new(1, "acme") { IsRemoved = true }]);
+        _test = new(_domain, ledger: _ledger);
+        Assert.Null(Order(Sign(Core, LineOfSearch("operator/eve", "acme", isDenied: false))));
+        Assert.Equal("acme", _ledger.Leaves.Single(leaf => leaf.Kind == LeafKind.Audit).Tenant);
+        Assert.Equal("core/core1: (unknown) read", _ledger.Records[0].Describe());
+    }
+
     [Fact]
     public void A_claim_is_recorded_once_also_in_the_next_epoch_and_after_it_is_forgotten()
     {
@@ -178,6 +201,14 @@ public sealed class AuditTrailTests : IDisposable
 
     private static string Line(string action, string? user = null) =>
         Encoding.ASCII.GetString(new AuditRecord(Start, action) { User = user }.ToJson()) + "\n";
+
+    private static string LineOfSearch(string client, string? tenant, bool isDenied)
+    {
+        var details = new Dictionary<string, string> { ["where"] = "jdoe" };
+        if (tenant is not null) details["tenant"] = tenant;
+        if (isDenied) details["denied"] = "true";
+        return $"{Encoding.ASCII.GetString(new AuditRecord(Start, AuditAction.Read) { Client = client, Details = details }.ToJson())}\n";
+    }
 
     private SignedText Sign(string claimant, string lines) =>
         Claim.Sign(_domain, claimant, claimant == Core ? _core : _console, Start.AddTicks(++_claims), lines);

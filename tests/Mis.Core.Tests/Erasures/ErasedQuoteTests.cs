@@ -109,7 +109,7 @@ public sealed class ErasedQuoteTests
         var last = _rig.Redactions.All.MaxBy(one => one.Leaf)!;
         var redactions = unrelated.With([last with { Tenant = number, TenantName = tenant }]);
 
-        var sweep = await QuoteSweep.RunAsync(_rig.OpenLedger(), redactions, after: 0, Unlinked, default);
+        var sweep = await QuoteSweep.RunAsync(_rig.OpenLedger(), redactions, after: 0, _rig.State, default);
         Assert.Equal(erased, sweep.Entries.Count);
         Assert.Equal(1 - erased, LinksOf(ThroughOutput(before, redactions)).Count());
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Cep;
 using Massif.Contracts;
@@ -40,6 +41,8 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
     public long Second => _rig.Second;
 
     public ErasuresResponse Status => Test.State.Get<AgreedErasures>().Describe(0);
+
+    public ErasureState State => Test.State.Get<AgreedErasures>().Current;
 
     public ErasureRecord Last => Status.Erasures[^1];
 
@@ -126,6 +129,23 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
         foreach (var application in Test.State.Applications) application.BeginCut(Second * Nanoseconds);
         Test.State.Posts!.Decide(signed, Second * Nanoseconds);
         foreach (var application in Test.State.Applications) application.EndCut();
+    }
+
+    /// <summary>Orders the audit record of a search that was made some seconds ago.</summary>
+    public ErasedRecord Search(string where, string? tenant = null, int age = 0)
+    {
+        var details = new Dictionary<string, string> { ["where"] = where };
+        if (tenant is not null) details["tenant"] = tenant;
+        var record = new AuditRecord(DateTimeOffset.FromUnixTimeSeconds(Second - age), AuditAction.Read)
+        {
+            Client = "operator/guest",
+            Details = details,
+        };
+        var claim = _rig.Sign(Claim.Kind, "core/core1", $"{Encoding.ASCII.GetString(record.ToJson())}\n");
+        foreach (var application in Test.State.Applications) application.BeginCut(Second * Nanoseconds);
+        Test.State.Audit!.Decide(claim, Second * Nanoseconds);
+        foreach (var application in Test.State.Applications) application.EndCut();
+        return new(Leaves.FindLastIndex(leaf => leaf.Kind == LeafKind.Audit), Second);
     }
 
     public void Restart()

@@ -1,3 +1,5 @@
+using Massif.Domain;
+
 namespace Massif.Mis.Core.Tests.Schedules;
 
 /// <summary>What scheduled rules do after an erasure, because their results can quote the erased events.</summary>
@@ -24,6 +26,27 @@ public sealed class ScheduleErasureTests : IDisposable
         _rig.Post("core2", vote);
         Assert.Empty(_rig.Alarms);
         Assert.NotEqual(run.Number, Assert.Single(_rig.Schedules.ListOpen()));
+    }
+
+    [Fact]
+    public async Task An_alarm_loses_a_name_from_a_lookup_and_its_rule_waits_for_the_new_table()
+    {
+        using var rig = new ScheduleRig(FeatureLevels.Level5);
+        rig.Send(["ann"], host: "web-1");
+        rig.Send(["bob"], host: "web-2");
+        Assert.Null(rig.Deploy(
+            ScheduleRig.Rule("exists user.name | stats max(user.name) as who by host.name", "host.name", "fill", "into: owners"),
+            ScheduleRig.Rule("exists host.name | lookup owners host.name | stats count() as n by who", "who")));
+        await rig.ConfirmAsync();
+        await rig.RunAfterAsync();
+        Assert.Equal(["ann", "bob"], Keys());
+
+        rig.Erase("ann");
+        Assert.Equal(["bob"], Keys());
+        rig.Wait(10);
+        Assert.Equal(["fill"], rig.Schedules.ListPending("core1").Select(run => run.Search.Definition.Id));
+
+        IEnumerable<string> Keys() => rig.Alarms.SelectMany(alarm => alarm.Key).Select(part => part.Value).Order(StringComparer.Ordinal);
     }
 
     [Fact]

@@ -9,6 +9,7 @@ using Massif.Mis.Core.Tests.Decisions;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated;
+using Massif.Replicated.Erasures;
 using Massif.Replicated.Schedules;
 
 namespace Massif.Mis.Core.Tests.Schedules;
@@ -20,15 +21,16 @@ internal sealed class ScheduleRig : IDisposable
 
     private readonly TestArchive _archive = new(level: 4, channels: [new("brief", Days: 1, LimitBytes: null)]);
     private readonly SearchScheduler _scheduler = new(new(Total: 2, PerClient: 2, PerUser: 2));
-    private DomainDescription _domain = new DecisionRig(FeatureLevels.Level4, faults: 1).Domain;
+    private DomainDescription _domain;
     private TestState _test;
     private long _seconds = 1_000_000;
     private long _signed;
     private ulong _seq;
     private bool _isLosing;
 
-    public ScheduleRig()
+    public ScheduleRig(int level = FeatureLevels.Level4)
     {
+        _domain = new DecisionRig(level, faults: 1).Domain;
         _test = new(_domain);
         Searcher = new(() => _archive.Open, () => Gaps, () => _scheduler);
     }
@@ -123,6 +125,17 @@ internal sealed class ScheduleRig : IDisposable
         {
             foreach (var application in state.Applications) application.ResetTime(new(from, Now));
         });
+    }
+
+    /// <summary>Applies the erasure of an event of a user that no alarm lists.</summary>
+    public void Erase(string user)
+    {
+        var (draft, erased, traces) = (new EventDraft(), new EncodedEvent(), new TraceCollector());
+        draft.Reset("login"u8.ToArray());
+        draft.SetText(EventField.UserName, Encoding.UTF8.GetBytes(user));
+        erased.Set(draft);
+        traces.Add(erased.View);
+        Cut(state => new QuoteEraser(state, [new(new(1, "events", [0]), 0, 0, traces.Finish(0))]).Run());
     }
 
     public void BeginEpoch()
