@@ -508,8 +508,8 @@ paths:
       - name: purpose
         in: query
         required: false
-        description: With `erasure`, each event has only its ID, its arrival, its channel and `massif.position`, and the audit
-          record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
+        description: With `erasure`, each result has its ID, its arrival, its channel, `massif.position` and, from feature
+          level 5, `event`. The audit record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
         schema:
           type: string
           enum: [erasure]
@@ -752,8 +752,8 @@ paths:
       - name: purpose
         in: query
         required: false
-        description: With `erasure`, each event has only its ID, its arrival, its channel and `massif.position`, and the audit
-          record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
+        description: With `erasure`, each result has its ID, its arrival, its channel, `massif.position` and, from feature
+          level 5, `event`. The audit record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
         schema:
           type: string
           enum: [erasure]
@@ -1620,6 +1620,53 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/ledger/records:
+    get:
+      operationId: listLedgerRecords
+      summary: List a tenant's audit records, or its entries that have a value
+      description: Requires the role admin. It examines a limited number of entries, and the audit only counts it. A key of
+        the tenant does not see who of the provider has read the tenant's data, or what.
+      parameters:
+      - name: size
+        in: query
+        required: true
+        description: The size of the checkpoint before which they are.
+        schema:
+          type: integer
+          minimum: 0
+      - name: first
+        in: query
+        required: false
+        description: Start at this index.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: values
+        in: query
+        required: false
+        description: Values, one on each line. Selects the audit records whose query has one of them as a whole, and such
+          alarms, decisions and changes.
+        schema:
+          type: string
+          maxLength: 2048
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LedgerRecords'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/cold/keys:
     get:
       operationId: getColdKeys
@@ -2123,6 +2170,13 @@ paths:
         schema:
           type: string
           maxLength: 32
+      - name: include
+        in: query
+        required: false
+        description: With `all`, every case with its entries. Requires feature level 5.
+        schema:
+          type: string
+          enum: [all]
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -6470,6 +6524,45 @@ components:
           items:
             type: string
           description: The accounts that have raised an alarm in the last day, such as `events/edge1/192.0.2.7`.
+    LedgerRecord:
+      type: object
+      description: An entry of the ledger.
+      required: [index, kind, time, fields]
+      properties:
+        index:
+          type: integer
+          description: Its index.
+        kind:
+          type: string
+          description: Its kind.
+        time:
+          type: string
+          format: date-time
+          description: Its agreed time.
+        fields:
+          type: array
+          items:
+            type: string
+          description: The fields of its leaf.
+        body:
+          type: string
+          description: The audit record, as JSON. Absent for a request with `values`.
+        alarm:
+          type: string
+          description: The ID of the alarm. Absent for other kinds.
+    LedgerRecords:
+      type: object
+      description: A page of entries.
+      required: [records]
+      properties:
+        records:
+          type: array
+          items:
+            $ref: '#/components/schemas/LedgerRecord'
+          description: The entries that are not erased, oldest first.
+        next:
+          type: integer
+          description: The start of the next page. Absent on the last one.
     LedgerReport:
       type: object
       description: The status of one core's copy of the ledger.
