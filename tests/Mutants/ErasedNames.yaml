@@ -38,8 +38,8 @@
 - name: A core erases another tenant's record
   patches:
     - file: src/Mis.Core/Ledgers/TenantRecords.cs
-      find: ': leaf.Tenant) == tenant'
-      replace: ': leaf.Tenant) is not null'
+      find: ': record.FindTenant()) == tenant'
+      replace: ': record.FindTenant()) is not null'
   test: NamedQuoteTests.The_cores_erase_no_entry_of_another_kind_tenant_or_time
 
 - name: An alarm keeps a name from a lookup

@@ -191,7 +191,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
 
     /// <summary>Returns the tenant's audit records from below feature level 5, whose leaves are the provider's.</summary>
     private async Task<List<long>> FindEarlierRecordsAsync(LedgerReader reader, CancellationToken cancel) => await reader
-        .ReadAsync(0, leaf => leaf is { Kind: LeafKind.Audit, Tenant: DomainTenant.DefaultName }, cancel)
+        .ReadAsync(0, leaf => leaf is { Kind: LeafKind.Audit, NamesTenant: false }, cancel)
         .Where(entry => entry.Body is { } body && AuditRecord.Read(body.Data.Span)?.FindTenant() == name)
         .Select(entry => entry.Index).ToListAsync(cancel);
 

@@ -100,7 +100,7 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
         Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count - (NamesTenant ? 1 : 0)).Select(NumberAt) : [];
 
     /// <summary>Gets whether its last field is a tenant. An erasure then applies only to the entries of that one.</summary>
-    internal bool NamesTenant => Fields is [.., [TenantMark, ..]];
+    public bool NamesTenant => Fields is [.., [TenantMark, ..]];
 
     /// <summary>Returns the fields of an erasure. Without a tenant, it applies to the entries of all.</summary>
     public static string[] FieldsOfErasure(IEnumerable<long> indexes, string? tenant)
@@ -108,6 +108,10 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
         string[] fields = [.. indexes.Select(index => index.ToString(CultureInfo.InvariantCulture))];
         return tenant is null ? fields : [.. fields, $"{TenantMark}{tenant}"];
     }
+
+    /// <summary>Returns the fields of an audit record. Without a tenant, it may concern any.</summary>
+    public static string[] FieldsOfAudit(string claimant, string? tenant) =>
+        tenant is null ? [claimant] : [claimant, $"{TenantMark}{tenant}"];
 
     /// <summary>Returns the fields of a leaf that belongs to a tenant.</summary>
     public static string[] FieldsOf(string tenant, params string[] fields) =>

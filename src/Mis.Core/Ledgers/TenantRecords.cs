@@ -52,14 +52,14 @@ internal sealed class TenantRecords(LedgerReader reader, string tenant, bool isC
     // Below feature level 5, only the body of an audit record has its tenant.
     private static AuditRecord? ReadOwn(LedgerEntry entry, string tenant) =>
         entry is { Leaf: { Kind: LeafKind.Audit } leaf, Body: { } body } && AuditRecord.Read(body.Data.Span) is { } record
-        && (leaf.Tenant == DomainTenant.DefaultName ? record.FindTenant() : leaf.Tenant) == tenant
+        && (leaf.NamesTenant ? leaf.Tenant : record.FindTenant()) == tenant
             ? record
             : null;
 
     private static LedgerRecord Describe(LedgerEntry entry) => new(entry.Index, entry.Leaf.Kind, entry.Leaf.When, entry.Leaf.Fields);
 
     private bool MayBeOwn(Leaf leaf) =>
-        leaf.IsErasable && (leaf.Tenant == tenant || leaf is { Kind: LeafKind.Audit, Tenant: DomainTenant.DefaultName });
+        leaf.IsErasable && (leaf.Tenant == tenant || leaf is { Kind: LeafKind.Audit, NamesTenant: false });
 
     private LedgerRecord? Show(LedgerEntry entry)
     {

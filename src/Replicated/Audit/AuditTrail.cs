@@ -73,12 +73,13 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         if (account.FullAt - time > (BurstBytes - LargestClaimBytes) * NanosecondsPerByte) Quotas?.ReportClaimant(account.Claimant);
         // An operator's ID can be the name of a person, which a leaf must not contain.
         var field = Claim.IsCore(account.Claimant) ? account.Claimant : "console";
+        var namesTenants = Filing is not null && domain.Tenants.Count > 0;
         foreach (var record in records)
         {
             var owner = OwnerOf(Claim.IsCore(account.Claimant) ? record.Client : account.Claimant);
             var claimed = record with { Claimant = account.Claimant, Owner = owner };
-            var (tenant, filed) = Filing?.File(claimed, time) ?? (DomainTenant.DefaultName, claimed);
-            ledger.Add(LeafKind.Audit, Leaf.FieldsOf(tenant, field), filed.ToJson());
+            var (tenant, filed) = Filing?.File(claimed, time) ?? ("", claimed);
+            ledger.Add(LeafKind.Audit, Leaf.FieldsOfAudit(field, namesTenants ? tenant : null), filed.ToJson());
         }
     }
 

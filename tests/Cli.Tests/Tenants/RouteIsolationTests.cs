@@ -216,6 +216,8 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             ["last"] = [$"{long.Parse(last, System.Globalization.CultureInfo.InvariantCulture) - 1}"],
             [$"{SearchApi.Search.Id}.result"] = ["events", "fields"],
             [$"{CaseworkApi.Get.Id}.id"] = [tenant.Alarm],
+            [$"{LedgerRecordApi.List.Id}.size"] = [$"{JsonElement.Parse((await owner.CallAsync("/v1/ledger")).Text).GetProperty("size")}"],
+            [$"{LedgerRecordApi.List.Id}.values"] = [tenant.Mark("user")],
             ["name"] = [table.Name],
             [$"{TableApi.Rows.Id}.revision"] = [table.Revision],
             [$"{IntelApi.Entries.Id}.revision"] = [list.Revision],

@@ -39,6 +39,16 @@ public sealed class AuditLedgerTests : IDisposable
         Assert.Empty(scope.Missing);
     }
 
+    [Theory]
+    [InlineData("default", 1)]
+    [InlineData("acme", 0)]
+    public async Task An_erased_audit_record_is_missing_only_in_the_report_of_its_tenant(string tenant, int missing)
+    {
+        _ledger.Add(Since.AddDays(1), LeafKind.Audit, "{}"u8.ToArray(), Leaf.FieldsOfAudit("console", tenant));
+        _ledger.EraseBodies();
+        Assert.Equal(missing, (await ReadAsync()).Scope.Missing.Count);
+    }
+
     [Fact]
     public async Task An_old_wrong_date_that_falls_into_the_period_is_not_counted()
     {

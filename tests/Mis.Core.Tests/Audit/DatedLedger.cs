@@ -27,6 +27,8 @@ internal sealed class DatedLedger : ILedgerSource
         _edge.Add(leaf.ToBytes(), _full.Add);
     }
 
+    public void EraseBodies() => _bodies.Clear();
+
     public Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel) => Reader.Tree.ReadAsync(tile, cancel);
 
     public Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>

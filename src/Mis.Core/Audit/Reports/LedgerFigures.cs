@@ -115,7 +115,7 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         foreach (var core in floods) remarks.Add($"The audit records of {core} exceed the limit of one report. Only the first count.");
     }
 
-    // Audit records, epochs and summaries have no tenant in their leaf.
+    // Epochs, summaries and older audit records have no tenant in their leaf.
     private bool IsRelevant(Leaf leaf, bool isInPeriod) => leaf.Kind switch
     {
         LeafKind.Decision when isInPeriod && leaf.Fields is [DecisionKind.Domain] => true,
@@ -130,7 +130,8 @@ internal sealed class LedgerFigures(ReportScope scope, AgreedFacts state)
         if (_outline!.Resets.Exists(reset => reset.Index == index)) Alarms.AddTimeReset(time);
         if (body?.Data is not { } data)
         {
-            _hasErased |= leaf.Commitment is not null;
+            var isOfOtherTenant = leaf is { Kind: LeafKind.Audit, NamesTenant: true } && leaf.Tenant != scope.Tenant.Name;
+            _hasErased |= leaf.Commitment is not null && !isOfOtherTenant;
             return;
         }
 
