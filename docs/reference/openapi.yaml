@@ -2742,6 +2742,25 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/tokens/creators:
+    get:
+      operationId: getTokenCreators
+      summary: List who created the query tokens and agent tokens
+      description: The list is empty below feature level 5.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TokenCreatorsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/fleet:
     get:
       operationId: getFleet
@@ -3795,6 +3814,20 @@ components:
           schema:
             $ref: '#/components/schemas/ApiError'
   schemas:
+    AccountVersions:
+      type: object
+      description: The versions of the user list that tell a user from an earlier one of the same name.
+      required: [name, added, promoted]
+      properties:
+        name:
+          type: string
+          description: The user.
+        added:
+          type: integer
+          description: The version that added the user; 0 if that was before feature level 5.
+        promoted:
+          type: integer
+          description: The version that last made the user an administrator; 0 if none has since that level.
     Accusation:
       type: object
       description: An accusation against the current keys of a core, on which f + 1 cores agree.
@@ -7030,7 +7063,7 @@ components:
           description: When it expires. Absent if it does not.
         alarms:
           type: boolean
-          description: True if it may also read incidents, alarms, rules and proofs. Otherwise absent.
+          description: True if it may also read incidents, alarms, rules, proofs and what stages look up. Otherwise absent.
     ReasonReport:
       type: object
       description: A reason and its count.
@@ -8213,6 +8246,37 @@ components:
           items:
             $ref: '#/components/schemas/TenantKey'
           description: The keys.
+    TokenCreator:
+      type: object
+      description: Who created a token. The token ends when that signer is no longer an administrator with the same key.
+      required: [kind, token, creator]
+      properties:
+        kind:
+          enum: [query, agent]
+          description: What the token is for.
+        token:
+          type: string
+          description: The name of a query token, or the ID of an agent token.
+        creator:
+          type: string
+          description: The operator; `CONSOLE/USER` for a console user.
+        key:
+          type: string
+          description: The fingerprint of the key that signed. Absent if the domain lacks that signer.
+    TokenCreatorsResponse:
+      type: object
+      description: The creators of a tenant's tokens.
+      required: [creators, version]
+      properties:
+        creators:
+          type: array
+          items:
+            $ref: '#/components/schemas/TokenCreator'
+          description: Oldest first. A token from before feature level 5 has none if its creation had left the history by
+            then.
+        version:
+          type: integer
+          description: The number of changes so far.
     TokensResponse:
       type: object
       description: The query tokens of a domain.
@@ -8342,6 +8406,11 @@ components:
         version:
           type: integer
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
+        accounts:
+          type: array
+          items:
+            $ref: '#/components/schemas/AccountVersions'
+          description: Since when the users exist. Absent below feature level 5.
     ValueCount:
       type: object
       description: How often a value occurs.

@@ -65,6 +65,9 @@ public sealed record ClientOptions(
     /// <summary>Gets whether the domain restricts this operator to channels, so that the cores deny requests for other data.</summary>
     public bool IsRestricted { get; init; }
 
+    /// <summary>Gets whether the cores deny stages that read tables, assets or indicator lists.</summary>
+    public bool ReadsOnlyEvents { get; init; }
+
     /// <summary>Gets the source of the cores' current keys; null to accept only those in <see cref="Replicas"/>.</summary>
     public DomainFollower? Follower { get; init; }
 

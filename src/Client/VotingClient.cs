@@ -45,6 +45,9 @@ public sealed class VotingClient : IDisposable
     /// <summary>Returns a view for a user whom the cores restrict to channels, so that it requests nothing that they deny.</summary>
     public VotingClient AsRestricted() => new(this, _user, _options with { IsRestricted = true });
 
+    /// <summary>Returns a view for a token that reads only events, so that a stage that looks up more fails with the reason.</summary>
+    public VotingClient AsEventReader() => new(this, _user, _options with { ReadsOnlyEvents = true });
+
     /// <summary>Returns the response that f + 1 cores send identically; of several, the latest. Null if there is none.</summary>
     public Task<TResponse?> QueryAsync<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
@@ -110,7 +113,7 @@ public sealed class VotingClient : IDisposable
     /// </summary>
     public async Task<PeopleList?> GetPeopleAsync(CancellationToken cancel) =>
         await QueryAsync(DecisionApi.Users, Empty.Value, cancel) is { } users
-            ? PeopleList.Parse("people", users.Text, new())?.WithVersion(users.Version)
+            ? PeopleList.Parse("people", users.Text, new())?.WithVersion(users.Version, users.Accounts)
             : null;
 
     /// <summary>Runs a search when a slot is free.</summary>

@@ -309,7 +309,7 @@ public enum Feature
     /// <summary>A restore repeats the later decisions of every tenant, or tells the tenant that they are lost.</summary>
     RestoreNotices,
 
-    /// <summary>Links, passwords and tokens belong to one account and its creator, not to a name.</summary>
+    /// <summary>Credentials and tokens end with their account or creator; the history shows account changes and requests.</summary>
     Accounts,
 
     /// <summary>The return of a node or an agent closes the alarm of its outage.</summary>

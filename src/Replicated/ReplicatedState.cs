@@ -62,6 +62,7 @@ public sealed class ReplicatedState : ReplicatedParts
         // A module can use those above it. Their order here does not affect the checkpoint.
         Add(ReplicatedHolds.Create(this, () => Get<AgreedErasures>().FindUnfinished(domain.Tenant.Number)));
         AddShared(() => ReplicatedEpochs.Create(this));
+        Add(ReplicatedUsers.CreateAccounts(this));
         Add(ReplicatedUsers.Create(this));
         Add(ReplicatedUsers.CreateGroups(this));
         Add(ReplicatedTokens.Create(this));
@@ -80,6 +81,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedAlarms.Create(this));
         Add(ReplicatedCommands.Create(this, authorizer, provider?.Commands));
         Add(ReplicatedFleet.Create(this));
+        Add(ReplicatedTokens.CreateCreators(this, authorizer));
         AddShared(() => ReplicatedCustody.Create(this));
         Add(provider is null ? ReplicatedEvidence.Create(this) : ReplicatedEvidence.CreateOfTenant(this));
         Add(ReplicatedEvidence.CreateUnlisted(this));
@@ -111,7 +113,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedTenants.Create(this, tenant => new(domain.ViewOf(tenant), rules, feed, counters, null, this)));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),
-            context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time));
+            context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time), time => Find<AgreedCreators>()?.Review(time));
     }
 
     /// <summary>Gets what knows the users of this tenant, and their rights.</summary>

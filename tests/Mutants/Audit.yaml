@@ -38,8 +38,8 @@
 - name: A core claims a sign-in
   patches:
     - file: src/Replicated/Audit/AuditTrail.cs
-      find: ' && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))'
-      replace: ''
+      find: 'AuditAction.IsOf(record.Action, Claim.IsCore(claimant))'
+      replace: 'true'
   test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
 
 - name: An operator claims for a user
@@ -187,7 +187,7 @@
 - name: A claimant chooses the owner of a record
   patches:
     - file: src/Replicated/Audit/AuditTrail.cs
-      find: 'record.Owner is null && '
+      find: ' && record.Owner is null'
       replace: ''
   test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
 

@@ -175,6 +175,8 @@ public static class SearchClient
                 : Invalid(error);
         }
 
+        if (client.Options.ReadsOnlyEvents && plan is not null && (plan.HasLookups || plan.Lookups.Any()))
+            return Invalid(TokenApi.ReadsOnlyEvents);
         if (plan is not null && plan.Lookups.Any())
         {
             var (tables, failure) = await SearchTables.ChooseAsync(client, request, plan, cancel);

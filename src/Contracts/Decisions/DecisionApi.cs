@@ -169,7 +169,8 @@ public sealed record RuleHistoryResponse(IReadOnlyList<RuleVersion> Versions, lo
 /// <summary>The console users.</summary>
 /// <param name="Text">The list in YAML. Each user has a name, a role and optional channels.</param>
 /// <param name="Version">Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.</param>
-public sealed record UsersResponse(string Text, long Version);
+/// <param name="Accounts">Since when the users exist. Absent below feature level 5.</param>
+public sealed record UsersResponse(string Text, long Version, IReadOnlyList<AccountVersions>? Accounts = null);
 
 /// <summary>A domain description.</summary>
 /// <param name="Description">The text of domain.yaml with its signature.</param>

@@ -13,9 +13,23 @@ public static class ChangeWording
     public static string Of(Change change)
     {
         ArgumentNullException.ThrowIfNull(change);
-        return OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? OfRestrictions(change)
+        return OfRequests(change) ?? OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? OfRestrictions(change)
             ?? DecisionWording.Of(change) ?? ReleasedWording.Of(change);
     }
+
+    private static string? OfRequests(Change c) => c.Code switch
+    {
+        "command.requested" => $"command {c["command"]} requested, awaiting approval: {Command(c)}{ReleasedWording.Reason(c)}",
+        "command.approved" or "command.undone" when c["action"] is not null =>
+            $"command {c["command"]} {c.Code["command.".Length..]}: {Command(c)}{ReleasedWording.Reason(c)}",
+        _ when c["awaiting"] is { } id =>
+            $"{Of(c with { Args = new(c.Args.Where(one => one.Key != "awaiting")) })} (command {id}, awaiting approval)",
+        _ => null,
+    };
+
+    private static string Command(Change c) => $"{c["action"]} {c["target"]}"
+        + (c["value"] is { } value ? $" to \"{value}\"" : "") + (c["agent"] is { } agent ? $" on agent {agent}" : "")
+        + $" at {ReleasedWording.Edges(c)} for {ReleasedWording.Length(c)}";
 
     private static string? OfHistory(Change c) => c.Code switch
     {

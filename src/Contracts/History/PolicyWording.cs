@@ -8,6 +8,7 @@ internal static class PolicyWording
     {
         "response.applied" => $"response policy {c["organization"]} applied ({c["mode"]}, rules: {c["rules"]}, contexts: {c["contexts"]})",
         "context.started" => $"{Context(c)} started{Length(c)}{Mode(c)}{Reason(c)}",
+        "context.requested" => $"{Context(c)} requested{Length(c)}{Mode(c)}{Reason(c)}",
         "context.proposed" => $"{Context(c)} awaits approval",
         "context.extended" => $"{Context(c)} extended{Length(c)}{Reason(c)}",
         "context.approved" => $"{Context(c)} approved{Length(c)}{Reason(c)}",

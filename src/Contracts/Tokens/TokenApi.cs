@@ -19,6 +19,10 @@ public static class TokenApi
     /// <summary>The subject of the upgrade message.</summary>
     public const string Requires = "Query tokens require";
 
+    /// <summary>The error for a stage that reads more than its token may.</summary>
+    public const string ReadsOnlyEvents =
+        "this token reads only events; tables, assets and indicator lists require a token that was created with --alarms";
+
     /// <summary>Gets how proposals and the history show a change.</summary>
     public static DecisionWording Wording { get; } = new(
         DecisionKind.Tokens, (text, errors) => TokenEdit.Parse(text, errors) is { } edit ? [Render(edit.Describe())!] : null, Render);
@@ -31,6 +35,15 @@ public static class TokenApi
             Tenancy = Tenancy.PerTenant,
         };
 
+    /// <summary>Gets <c>GET /v1/tokens/creators</c>.</summary>
+    public static ApiEndpoint<Empty, TokenCreatorsResponse> Creators { get; } =
+        new("getTokenCreators", "/v1/tokens/creators", "List who created the query tokens and agent tokens")
+        {
+            Description = "The list is empty below feature level 5.",
+            VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
+
     /// <summary>Returns what is stored of a secret. A fast hash suffices, because a secret has 256 random bits.</summary>
     public static string HashOf(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 
@@ -39,6 +52,8 @@ public static class TokenApi
         "token.created" => $"token {c["name"]} created (channels: {c["channels"] ?? "all"}; expires: {c["expires"] ?? "never"})"
             + (c["alarms"] is null ? "" : " with access to incidents, alarms, rules and proofs"),
         "token.revoked" => $"token {c["name"]} revoked",
+        "token.ended" => $"token {c["name"]} ended with the access of its creator {c["creator"]}",
+        "token.agent_ended" => $"agent token {c["name"]} ended with the access of its creator {c["creator"]}",
         _ => null,
     };
 }
@@ -48,7 +63,7 @@ public static class TokenApi
 /// <param name="Sha256">The hash of its secret.</param>
 /// <param name="Channels">The channels that it may read; empty for all.</param>
 /// <param name="Expires">When it expires. Absent if it does not.</param>
-/// <param name="Alarms">True if it may also read incidents, alarms, rules and proofs. Otherwise absent.</param>
+/// <param name="Alarms">True if it may also read incidents, alarms, rules, proofs and what stages look up. Otherwise absent.</param>
 public sealed record QueryToken(
     string Name, string Sha256, IReadOnlyList<string> Channels, DateTimeOffset? Expires = null, bool? Alarms = null)
 {

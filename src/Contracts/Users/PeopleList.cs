@@ -38,6 +38,9 @@ public sealed class PeopleList
     /// </summary>
     public long Version { get; private init; }
 
+    /// <summary>Gets since when the users and their roles exist. It is not part of the text, and omits users for whom both are 0.</summary>
+    public IReadOnlyList<AccountVersions> Accounts { get; private init; } = [];
+
     /// <summary>Gets whether anybody may change the list through a console.</summary>
     public bool HasAdministrator => People.Any(person => person.Role == PersonRole.Administrator);
 
@@ -63,8 +66,12 @@ public sealed class PeopleList
         return errors.Count == before ? new(text, people) { Replaces = replaces } : null;
     }
 
-    /// <summary>Returns this list with the time of its decision.</summary>
-    public PeopleList WithVersion(long version) => new(Text, People) { Replaces = Replaces, Version = version };
+    /// <summary>Returns this list with the time of its decision, and with its <see cref="Accounts"/>.</summary>
+    public PeopleList WithVersion(long version, IReadOnlyList<AccountVersions>? accounts = null) =>
+        new(Text, People) { Replaces = Replaces, Version = version, Accounts = accounts ?? [] };
+
+    /// <summary>Returns since when a listed user and their role exist.</summary>
+    public AccountVersions VersionsOf(string name) => Accounts.FirstOrDefault(one => one.Name == name) ?? new(name, 0, 0);
 
     /// <summary>Returns the person with this name; null if there is none.</summary>
     public Person? Find(string name) => People.FirstOrDefault(person => person.Name == name);

@@ -31,6 +31,8 @@ internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, 
 internal sealed class ApiRouter(
     IEndpointRouteBuilder web, ICoreReadModel model, DomainTrust trust, CoreApiLimits limits, Action<string> refused)
 {
+    private static readonly ApiEndpoint[] Lookups = [TableApi.List, TableApi.Rows, AssetApi.Get, IntelApi.Entries, IntelApi.Lookup];
+
     private readonly List<ApiEndpoint> _endpoints = [];
     private readonly ConcurrentDictionary<ApiEndpoint, Func<HttpContext, ReadScope, CancellationToken, Task>> _handlers = [];
 
@@ -150,11 +152,16 @@ internal sealed class ApiRouter(
     private static string? TextOf(HttpRequest request, string name) =>
         request.RouteValues[name] as string ?? (request.Query.TryGetValue(name, out var text) ? text.ToString() : null);
 
-    /// <summary>Returns the channel limit of a user or a valid token; null if there is neither.</summary>
-    private static IReadOnlyList<string>? ChannelsOf(ReplicatedState state, string? client, string user) =>
-        state.Authorizer.FindUser(client, user)?.Channels ?? (state.Authorizer.OwnNameOf(client, user) is { } own
-            ? state.Get<AgreedTokens>().FindValid(own, TimeProvider.System.GetUtcNow())?.Channels
-            : null);
+    /// <summary>Returns the limits of a user or a valid token; null if there is neither.</summary>
+    private static (IReadOnlyList<string> Channels, bool ReadsOnlyEvents)? LimitsOf(ReplicatedState state, string? client, string name)
+    {
+        if (state.Authorizer.FindUser(client, name) is { } user) return (user.Channels, false);
+        return state.Authorizer.OwnNameOf(client, name) is { } own
+            && state.Get<AgreedTokens>().FindValid(own, TimeProvider.System.GetUtcNow()) is { } token
+            && !state.Get<AgreedCreators>().IsEnding(token.Name)
+                ? (token.Channels, token.Alarms != true)
+                : null;
+    }
 
     private async Task ServeAsync(HttpContext context, ApiEndpoint endpoint)
     {
@@ -198,9 +205,10 @@ internal sealed class ApiRouter(
         {
             var client = ApiClients.Of(context).Signer;
             var tenant = model.For(scope.Tenant);
-            if (await tenant.QueryAsync(state => ChannelsOf(state, client, name.ToString()), cancel) is not { } channels)
+            if (await tenant.QueryAsync(state => LimitsOf(state, client, name.ToString()), cancel) is not var (channels, readsOnlyEvents))
                 return await ForbidAsync(context, $"the header {ApiEndpoint.UserHeader} names no user of this domain");
-            scope = scope.Within(channels);
+            if (readsOnlyEvents && Lookups.Contains(endpoint)) return await ForbidAsync(context, TokenApi.ReadsOnlyEvents);
+            scope = readsOnlyEvents ? scope.Within(channels).OnlyEvents() : scope.Within(channels);
         }
 
         return scope.IsRestricted && !endpoint.AllowsRestrictedReaders

@@ -33,6 +33,9 @@ internal sealed class ReadScope
     /// <summary>Gets whether a search returns only the ID, the arrival, the channel and the position of an event.</summary>
     public bool OmitsContent { get; private init; }
 
+    /// <summary>Gets whether the contents of tables, assets and indicator lists are excluded.</summary>
+    public bool ReadsOnlyEvents { get; private init; }
+
     /// <summary>Gets whether some channels are excluded.</summary>
     public bool IsRestricted => _channels is not null;
 
@@ -46,6 +49,9 @@ internal sealed class ReadScope
 
     /// <summary>Returns this scope with <see cref="OmitsContent"/>. Call it last, because the other changes drop that.</summary>
     public ReadScope WithoutContent() => new(_channels) { Tenant = Tenant, IsConfined = IsConfined, OmitsContent = true };
+
+    /// <summary>Returns this scope with <see cref="ReadsOnlyEvents"/>. Call it last too.</summary>
+    public ReadScope OnlyEvents() => new(_channels) { Tenant = Tenant, IsConfined = IsConfined, ReadsOnlyEvents = true };
 
     /// <summary>Returns a filter for the readable events that match another filter; null for all events.</summary>
     public EventFilter? Narrow(EventFilter? where) => where is null ? _filter : _filter?.And(where) ?? where;

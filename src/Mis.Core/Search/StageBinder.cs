@@ -36,6 +36,7 @@ internal static class StageBinder
         if (domain.Has(Feature.LookupTables) && NamesAfterLookup(request.Stages ?? "", context) is [_, ..] names)
         {
             if (call.Scope.IsRestricted) return await FailAsync($"{SearchApi.LookupIsRestricted}, nor tables");
+            if (call.Scope.ReadsOnlyEvents) return await FailAsync(TokenApi.ReadsOnlyEvents);
             var tables = await model.QueryAsync(state => TableBinder.Choose(state.Get<AgreedTables>(), request.Tables), call.Cancel);
             if (tables is null || (request.Intel ?? intel.Version) != intel.Version)
                 return await FailAsync("this core has another version of the tables or lists", StatusCodes.Status409Conflict);
@@ -50,6 +51,7 @@ internal static class StageBinder
 
         // A stage can look up any value, so it would reveal what the routes of the assets and the lists deny.
         if (call.Scope.IsRestricted) return await FailAsync(SearchApi.LookupIsRestricted);
+        if (call.Scope.ReadsOnlyEvents) return await FailAsync(TokenApi.ReadsOnlyEvents);
         if ((plan.Lists.Any() && (request.Intel ?? intel.Version) != intel.Version) || (request.Assets ?? revision) != revision)
             return await FailAsync("this core has another version of the assets or lists", StatusCodes.Status409Conflict);
         if (plan.ReadsAssets && revision == 0) return await FailAsync("there are no assets; add them with: massif asset apply");

@@ -6,7 +6,11 @@ namespace Massif.Mis.Core;
 
 internal sealed class TokenModule : CoreModule
 {
-    public override IEnumerable<ApiEndpoint> Polls => [TokenApi.Get];
+    public override IEnumerable<ApiEndpoint> Polls => [TokenApi.Get, TokenApi.Creators];
 
-    public override void Map(ApiRouter api) => api.MapQuery(TokenApi.Get, (state, _) => state.Get<AgreedTokens>().Current);
+    public override void Map(ApiRouter api)
+    {
+        api.MapQuery(TokenApi.Get, (state, _) => state.Get<AgreedTokens>().Current);
+        api.MapQuery(TokenApi.Creators, (state, _) => state.Get<AgreedCreators>().Current);
+    }
 }

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Users;
 
 namespace Massif.Mis.Core;
 
@@ -9,7 +10,8 @@ internal sealed class UserModule : CoreModule
 
     public override void Map(ApiRouter api)
     {
-        api.MapQuery(DecisionApi.Users, (state, _) => new(state.People.List.Text, state.People.List.Version));
+        api.MapQuery(
+            DecisionApi.Users, (state, _) => new(state.People.List.Text, state.People.List.Version, state.Find<AgreedAccounts>()?.Current));
         api.MapQuery(GroupApi.Get, (state, _) => state.Groups.Current);
     }
 }

@@ -7,6 +7,7 @@ using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level2;
+using Massif.Replicated.Users;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Audit;
@@ -42,6 +43,9 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
 
     /// <summary>Gets what assigns records to tenants; null without <see cref="Feature.ErasedNames"/>.</summary>
     internal AuditFiling? Filing { get; init; }
+
+    /// <summary>Gets what also adds changes of accounts to the history.</summary>
+    internal AccountHistory? Accounts { get; init; }
 
     private long NanosecondsPerByte => Math.Max(
         1, 1_000_000_000 / (Quotas is null ? BytesPerSecond : Quotas.Limits.Audit * 1024L * 1024 / TimeSpan.SecondsPerDay / 10 * 10));
@@ -81,6 +85,8 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
             var (tenant, filed) = Filing?.File(claimed, time) ?? ("", claimed);
             ledger.Add(LeafKind.Audit, Leaf.FieldsOfAudit(field, namesTenants ? tenant : null), filed.ToJson());
         }
+
+        foreach (var record in records) Accounts?.Add(account.Claimant, record, time);
     }
 
     /// <inheritdoc />
@@ -102,7 +108,8 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         _accounts = state.IsEmpty ? [] : json.Read<List<ClaimAccount>>(state);
 
     private bool MayClaim(string claimant, AuditRecord record) =>
-        record.Claimant is null && record.Owner is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
+        record.Claimant is null && record.Owner is null
+        && (AuditAction.IsOf(record.Action, Claim.IsCore(claimant)) || Accounts?.Accepts(claimant, record) == true)
         // A personal console has no users other than the owner of its key, and tokens.
         && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner
             || (record.Action is AuditAction.Search or AuditAction.SignInFailed or AuditAction.Omitted && IsToken(record.User)));

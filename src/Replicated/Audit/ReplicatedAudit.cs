@@ -13,6 +13,7 @@ internal static class ReplicatedAudit
             {
                 Quotas = state.Find<LedgerQuotas>(),
                 Filing = state.Domain.Has(Feature.ErasedNames) ? new(state) : null,
+                Accounts = new(state),
             },
         ],
         [],

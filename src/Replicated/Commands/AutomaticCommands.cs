@@ -32,6 +32,7 @@ internal sealed class AutomaticCommands(
             : order.IsSimulated ? CommandStage.Simulated
             : waits ? CommandStage.Proposed
             : CommandStage.Sent;
+        var awaiting = AwaitingId(state);
         steps.Add(request, target, null, by, state, new(order.Alarm, order.Cause), refusal);
         var mode = order.IsSimulated ? "simulated" : waits ? "proposed" : null;
         var rejected = request.IsOnDemand
@@ -40,7 +41,7 @@ internal sealed class AutomaticCommands(
         var change = refusal is null
             ? (order.Cause is null ? request : request with { Reason = null }).Describe()[0].WithArgsOf(order.Cause).With(("mode", mode))
             : rejected.With(("cause", refusal.Code)).WithArgsOf(refusal);
-        history.RecordAutomatic(by, table.Time, [change.With(("alarm", order.Alarm))]);
+        history.RecordAutomatic(by, table.Time, [change.With(("alarm", order.Alarm), ("awaiting", awaiting))]);
     }
 
     /// <summary>Returns why <see cref="Open"/> would reject an order; null if it would accept all of its commands.</summary>
@@ -83,8 +84,8 @@ internal sealed class AutomaticCommands(
             : order.Mode == OrderMode.NeedsApproval || needsSecond ? CommandStage.Proposed
             : CommandStage.Sent;
         var mode = state == CommandStage.Sent ? null : YamlMap.Word(state);
-        var changes = requests.Take(RecordedMax)
-            .Select(request => request.Describe()[0].With(("mode", mode), ("context", order.Context), ("alarm", order.Alarm))).ToList();
+        var changes = requests.Take(RecordedMax).Select((request, index) => request.Describe()[0]
+            .With(("mode", mode), ("context", order.Context), ("alarm", order.Alarm), ("awaiting", AwaitingId(state, index)))).ToList();
         if (requests.Count > RecordedMax) changes.Add(Change.Of("commands.more", ("count", requests.Count - RecordedMax)));
         history.RecordAutomatic(order.By, table.Time, [.. changes]);
         var why = Explanation.Of(order.Cause ?? Change.Of("cause.context", ("context", order.Context)));
@@ -101,6 +102,10 @@ internal sealed class AutomaticCommands(
             table.Put((command with { Until = table.Now })
                 .With(Explanation.Of(cause).Step(table.Now, YamlMap.Word(CommandStage.Undone), by)));
     }
+
+    /// <summary>Returns the ID of a coming proposal, so that the history can be matched with its approval.</summary>
+    private string? AwaitingId(CommandStage state, int skipped = 0) =>
+        state == CommandStage.Proposed && domain.Has(Feature.Accounts) ? steps.NextId(table.Time, skipped) : null;
 
     /// <summary>Returns the commands at whose edges the attack only goes on: what is there, or what people ended, stays as it is.</summary>
     private List<CommandRecord> SettledBy(ReactionOrder order, string by, string target) =>

@@ -62,6 +62,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         _checks = new(domain, _table, authorizer);
         _reports = new(domain, _table, _steps, _checks, history, counters);
         Automatic = new(domain, _table, _steps, _checks, history);
+        Requests = new(domain, _table, _steps, _checks);
     }
 
     /// <summary>
@@ -73,6 +74,8 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     public event Action? Replaced;
 
     internal AutomaticCommands Automatic { get; }
+
+    internal CommandRequests Requests { get; }
 
     /// <summary>Gets how many commands have not ended.</summary>
     public int OpenCount => _table.OpenCount;
@@ -171,8 +174,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
                     _steps.End(known, CommandStage.Undone, who, Explanation.Of("cause.policy_changed"));
                 break;
             default:
-                var waits = !_checks.IsTrusted(decision) || _table.Policy.NeedsSecondPerson(request);
-                var state = waits ? CommandStage.Proposed : CommandStage.Sent;
+                var state = Requests.NeedsApproval(request, decision) ? CommandStage.Proposed : CommandStage.Sent;
                 foreach (var (target, value) in TargetsOf(request)) _steps.Add(request, target, value, who, state);
                 break;
         }

@@ -22,16 +22,19 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
 
     public Counters.Counter NotMade { get; } = counters.Of("massif_commands_refused_total");
 
+    /// <summary>Returns the ID of a command that is added at a time, after <paramref name="skipped"/> further ones.</summary>
+    public string NextId(long time, int skipped = 0) => IdOf(Digest.Of(System.Text.Encoding.UTF8.GetBytes(string.Create(
+        CultureInfo.InvariantCulture, $"command {domain.Name} {domain.Epoch} {time} {table.Number + 1 + skipped}"))).A);
+
     public string Add(
         CommandRequest request, string target, string? value, string by, CommandStage state,
         Trigger? trigger = null, Change? refusal = null)
     {
-        var id = Digest.Of(System.Text.Encoding.UTF8.GetBytes(string.Create(
-            CultureInfo.InvariantCulture, $"command {domain.Name} {domain.Epoch} {table.Time} {++table.Number}"))).A;
+        var id = NextId(table.Time);
+        table.Number++;
         var until = table.Now + (state == CommandStage.Proposed ? ApprovalMax : request.Length);
         if (trigger?.Context is not null && request.Length < ApprovalMax) until = table.Now + request.Length;
-        var command = new CommandRecord(
-            id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Verb, target, state, by, table.Now, until)
+        var command = new CommandRecord(id, 0, request.Verb, target, state, by, table.Now, until)
         {
             Edges = [.. EdgesOf(domain, request.Edges).Select(edge => Explanation.Of(refusal).Place(edge.Id, state, table.Now))],
             IsForAll = request.Edges.Count == 0,

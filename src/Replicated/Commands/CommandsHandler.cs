@@ -19,6 +19,9 @@ internal sealed class CommandsHandler(CommandBook book)
 
     protected override IReadOnlyList<Change> Describe(CommandRequest request) => request.Describe();
 
+    protected override IReadOnlyList<Change> Describe(CommandRequest request, DecisionContext context) =>
+        book.Requests.Describe(request, context);
+
     protected override void Apply(CommandRequest request, DecisionContext context, PastDecision entry) =>
         book.Apply(request, context.Decision, context.Time);
 

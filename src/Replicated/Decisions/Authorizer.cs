@@ -15,6 +15,9 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
     /// <summary>Gets the authorizer of the default tenant, whose users act in every tenant; null in that one.</summary>
     internal Authorizer? Provider { get; init; }
 
+    /// <summary>Gets a number that rises whenever the role of a user in this tenant may have changed.</summary>
+    internal long Version => users().Version + groups().Version + (Provider?.Version ?? 0);
+
     /// <summary>Returns the name that a client's user has in this tenant; null if it is the name of somebody else's user.</summary>
     /// <remarks>A client of the provider names a tenant's user as <c>acme/ann</c>, so no tenant can take the name of another's.</remarks>
     public string? OwnNameOf(string? client, string name)
@@ -44,6 +47,12 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
 
         return DecisionKinds.RoleOf(domain.Operators.FirstOrDefault(known => known.Id == decision.Operator));
     }
+
+    /// <summary>Returns the role that an earlier signer has now; null if it has none.</summary>
+    internal PersonRole? RoleOf(string signer) =>
+        LastingRoleOf(signer) ?? (signer.Split('/', 2) is [var console, var name] && FindUser(console, name) is { Channels: [] } member
+            ? member.Role
+            : null);
 
     /// <summary>Returns the role of an earlier signer, without roles from groups, which end with a session; null if it has none.</summary>
     internal PersonRole? LastingRoleOf(string signer)

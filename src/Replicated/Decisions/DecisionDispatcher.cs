@@ -43,6 +43,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <summary>Gets the function that rejects a decision whose signer has used up its quota in the ledger.</summary>
     internal Func<DecisionContext, Rejection?> CheckQuota { get; init; } = static _ => null;
 
+    /// <summary>Gets what follows each applied decision, with its agreed time.</summary>
+    internal Action<long>? Applied { get; init; }
+
     /// <inheritdoc />
     public string Name => "receipts";
 
@@ -117,6 +120,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         var entry = _history.Record(decision, time, parsed!.Describe());
         parsed.Apply(entry);
         _replays.Record(context, entry, null);
+        Applied?.Invoke(time);
     }
 
     /// <inheritdoc />

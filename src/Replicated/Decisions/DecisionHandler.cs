@@ -96,6 +96,9 @@ public abstract class DecisionHandler<T>(string kind, string application) : Deci
     /// <summary>Returns what the request will change, for the history.</summary>
     protected abstract IReadOnlyList<Change> Describe(T request);
 
+    /// <summary>The same, for a kind whose effect depends on its signer or its time.</summary>
+    protected virtual IReadOnlyList<Change> Describe(T request, DecisionContext context) => Describe(request);
+
     /// <summary>Changes the state. <paramref name="entry"/> is the history entry that was just recorded.</summary>
     protected abstract void Apply(T request, DecisionContext context, PastDecision entry);
 
@@ -105,7 +108,7 @@ public abstract class DecisionHandler<T>(string kind, string application) : Deci
             ? new(
                 Requires(request, context.Decision),
                 () => Validate(request, context),
-                () => Describe(request),
+                () => Describe(request, context),
                 entry => Apply(request, context, entry))
             : null;
 }

@@ -30,7 +30,10 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         .With<Approval>("operator signature");
 
     private static readonly string[] FrequentKinds =
-        [.. DecisionKinds.All.Where(row => row.FrequentRank > 0).OrderBy(row => row.FrequentRank).Select(row => row.Name)];
+    [
+        .. DecisionKinds.All.Where(row => row.FrequentRank > 0).OrderBy(row => row.FrequentRank).Select(row => row.Name),
+        AccountAction.HistoryKind,
+    ];
 
     private ImmutableList<PastDecision> _decisions = [];
     private int _automatic; // How many of them are automatic, from feature level 2 on. Counting would cost every alarm a pass.

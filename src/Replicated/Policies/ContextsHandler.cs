@@ -18,6 +18,11 @@ internal sealed class ContextsHandler(AgreedPolicy policy, Authorizer authorizer
 
     protected override IReadOnlyList<Change> Describe(ContextSwitch request) => [policy.Contexts!.Describe(request)];
 
+    protected override IReadOnlyList<Change> Describe(ContextSwitch request, DecisionContext context) =>
+        IsTrusted(context) || !authorizer.Domain.Has(Feature.Accounts)
+            ? Describe(request)
+            : [Describe(request)[0] with { Code = "context.requested" }];
+
     protected override void Apply(ContextSwitch request, DecisionContext context, PastDecision entry) =>
         policy.Contexts!.Apply(request, context.Decision.PersonName ?? context.Decision.Operator, IsTrusted(context));
 

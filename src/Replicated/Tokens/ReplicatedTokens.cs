@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Decisions;
 using Massif.Replicated.Modules;
 
 namespace Massif.Replicated.Tokens;
@@ -13,5 +14,11 @@ internal static class ReplicatedTokens
         var tokens = new AgreedTokens(state.Domain);
         var handler = new TokensHandler(state.Domain, tokens);
         return new(Feature.Tokens, [tokens], [handler], [new("query tokens, with their copies", handler.Limit * TokenBytes)]);
+    }
+
+    public static StateModule CreateCreators(ModuleSet state, Authorizer authorizer)
+    {
+        var count = TokenApi.TokensMax + new FleetLimits(state.Domain.Tenant).Invitations;
+        return new(Feature.Accounts, [new AgreedCreators(state, authorizer)], [], [new("creators of tokens", 1024L * count)]);
     }
 }

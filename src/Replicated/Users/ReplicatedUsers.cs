@@ -6,11 +6,15 @@ namespace Massif.Replicated.Users;
 
 internal static class ReplicatedUsers
 {
+    public static StateModule CreateAccounts(ModuleSet state) =>
+        new(Feature.Accounts, [new AgreedAccounts(state.Domain)], [], [new("versions of accounts", 256L * PeopleList.PeopleMax)]);
+
     public static StateModule Create(ModuleSet state)
     {
         var users = new AgreedPeople();
         var bytes = 8 * state.Domain.Tenant.Scale(SignedText.BytesMax, UsersHandler.MinBytes);
-        return new(null, [users], [new UsersHandler(state.Domain, users)], [new("users, with their copies", bytes)]);
+        var handler = new UsersHandler(state.Domain, users, state.Find<AgreedAccounts>());
+        return new(null, [users], [handler], [new("users, with their copies", bytes)]);
     }
 
     public static StateModule CreateGroups(ModuleSet state)

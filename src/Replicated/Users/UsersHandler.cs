@@ -10,7 +10,7 @@ namespace Massif.Replicated.Users;
 /// While there is no administrator, a console may create one: the user for whom it signs. So a console must not remove the last one,
 /// because it could then choose the next.
 /// </remarks>
-internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users)
+internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users, AgreedAccounts? accounts)
     : DecisionHandler<PeopleList>(DecisionKind.People, users.Name)
 {
     /// <summary>The longest list with the smallest quota, in bytes.</summary>
@@ -41,6 +41,10 @@ internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users)
 
     protected override IReadOnlyList<Change> Describe(PeopleList request) => users.List.ChangesTo(request);
 
-    protected override void Apply(PeopleList request, DecisionContext context, PastDecision entry) =>
-        users.List = request.WithVersion(context.VersionAfter(users.List.Version));
+    protected override void Apply(PeopleList request, DecisionContext context, PastDecision entry)
+    {
+        var next = request.WithVersion(context.VersionAfter(users.List.Version));
+        accounts?.Update(users.List, next);
+        users.List = next;
+    }
 }

@@ -36,6 +36,7 @@ public sealed class CoverageTests
             .. WithOutcomes(
                 Enum.GetNames<CustodyAction>().Select(action => $"custody {JsonNamingPolicy.SnakeCaseLower.ConvertName(action)}")),
             .. typeof(AuditAction).GetFields().Select(action => $"applied audit {action.GetRawConstantValue()}"),
+            .. AccountAction.All.Where(_ => core.Domain.Has(Feature.Accounts)).Select(action => $"applied audit {action}"),
             .. Enum.GetValues<StatementKind>().Where(kind => kind != StatementKind.WrongTime || core.Domain.Has(Feature.TimeReset))
                 .Where(kind => kind != StatementKind.Diverged || core.Domain.Has(Feature.StateRepair))
                 .Where(kind => kind != StatementKind.IdlePromise || core.Domain.Has(Feature.IdlePromises))

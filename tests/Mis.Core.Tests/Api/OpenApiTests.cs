@@ -116,6 +116,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/people")]
     [InlineData("/v1/disabled-rules")]
     [InlineData("/v1/tokens")]
+    [InlineData("/v1/tokens/creators")]
     [InlineData("/v1/reports")]
     [InlineData("/v1/reports/outputs")]
     [InlineData("/v1/reports/due")]

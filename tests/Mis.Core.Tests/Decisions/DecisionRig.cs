@@ -24,7 +24,8 @@ internal sealed class DecisionRig
             Operators =
             [
                 EvidenceRig.NewAdministrator("operator"), new("guest", OperatorRole.Analyst, null!),
-                new("console1", OperatorRole.Console, null!), new("limited", OperatorRole.Analyst, null!) { Channels = ["events"] },
+                EvidenceRig.NewAdministrator("console1") with { Role = OperatorRole.Console },
+                new("limited", OperatorRole.Analyst, null!) { Channels = ["events"] },
             ],
         };
         Test = new(Domain);

@@ -1,15 +1,17 @@
+using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Compatibility.Recorder;
 
-/// <summary>Query tokens, and roles from the groups of an OpenID Connect provider.</summary>
+/// <summary>Query tokens, changes of accounts, and roles from the groups of an OpenID Connect provider.</summary>
 internal static class AccessScenario
 {
     public static void Run(Scenario s)
     {
         s.Start();
         Tokens(s);
+        Accounts(s);
         Groups(s);
     }
 
@@ -27,6 +29,17 @@ internal static class AccessScenario
         s.Restore();
         s.Apply("ann", "tokens", new TokenEdit("grafana").ToString());
         s.Reject("ann", "tokens", new TokenEdit("grafana").ToString());
+    }
+
+    private static void Accounts(Scenario s)
+    {
+        foreach (var action in AccountAction.All)
+        {
+            var record = new AuditRecord(s.Now, action) { User = "ada", Details = new Dictionary<string, string> { ["account"] = "al" } };
+            var line = Encoding.UTF8.GetString(record.ToJson()) + "\n";
+            s.Audit("console/web", line);
+            s.Audit("core/core1", line, Outcome.Rejected);
+        }
     }
 
     private static void Groups(Scenario s)
