@@ -43,6 +43,7 @@ internal sealed class TenantPages(IServiceProvider console, ConsoleOptions optio
             Share<TeamOptions>();
             Share<TeamUsers>();
             Share<Sessions>();
+            Share<AccountLinks>();
             services.AddSingleton(own.Key!);
             var users = console.GetRequiredService<TeamUsers>().In(tenant);
             services.AddSingleton(console.GetRequiredService<TeamParts>() with { People = users });

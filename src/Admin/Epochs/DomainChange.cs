@@ -59,6 +59,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         if (!isRestart && Pending is { } pending) return await FinishAsync(pending, next, cancel);
         var (id, signature) = session.ReadKey();
         Explain(next);
+        foreach (var line in isRestart ? [] : await TokenCreators.DescribeEndingAsync(session, next, cancel)) Show(line);
         if (EarlierEvents.Warning(session.Domain, next) is { } warning) session.Say(warning);
         if (next.Approvals.For(DecisionKind.Domain) is { Admins: > 1 } rule
             && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
@@ -129,10 +130,15 @@ internal sealed class DomainChange(DomainSession session, bool yes)
 
     private void Explain(DomainDescription next)
     {
-        Action<string> show = IsQuiet ? session.Say : session.Show;
-        show(string.Create(CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
+        Show(string.Create(CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
         foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new MAC keys"))
-            show($"  {line}");
+            Show($"  {line}");
+    }
+
+    private void Show(string line)
+    {
+        if (IsQuiet) session.Say(line);
+        else session.Show(line);
     }
 
     /// <summary>Sends the decision until the epoch begins: a leader may leave it out, and a core may be restarting.</summary>

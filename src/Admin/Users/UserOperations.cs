@@ -22,9 +22,10 @@ internal static class UserOperations
         var errors = new ConfigErrors();
         var next = PeopleList.Parse("people", text, errors) ?? throw Failure.Of(errors.Items);
         if (ChangeWording.Lines(present.ChangesTo(next)) is not { Count: > 0 } changes) return new("Nothing would change.");
+        var tokens = await TokenCreators.DescribeEndingAsync(context, present, next, cancel);
         await context.DecideAsync(DecisionKind.People, text, cancel);
         await context.AwaitVisibleAsync(async () => (await context.Cores.GetPeopleAsync(cancel))?.Text.TrimEnd() == text.TrimEnd());
-        return new([.. changes.Select(line => $"{line}.")]);
+        return new([.. changes.Select(line => $"{line}."), .. tokens]);
     }
 
     public static async Task<GroupsResponse> ReadGroupsAsync(OperationContext context, CancellationToken cancel)

@@ -61,9 +61,7 @@ internal static class ConsoleCommand
             var (file, account) = (parse.GetValue(team)!, parse.GetValue(name)!);
             var (settings, errors) = TeamSettings.Load(file);
             if (Report.Errors(errors, parse) is { } code) return code;
-            var (link, error) = parse.GetValue(tenant) is null && !account.Contains('/', StringComparison.Ordinal)
-                ? TeamLinks.Make(settings!.Directory, account)
-                : await LinkInTenantAsync(parse, file, settings!, account.Split('/', 2)[^1], cancel);
+            var (link, error) = await LinkAsync(parse, file, settings!, account.Split('/', 2)[^1], cancel);
             if (link is null) await parse.InvocationConfiguration.Error.WriteLineAsync(error);
             else await parse.InvocationConfiguration.Output.WriteLineAsync($"{link}");
             return link is null ? ExitCodes.Failed : ExitCodes.Ok;
@@ -73,15 +71,15 @@ internal static class ConsoleCommand
             "massif console link ann --tenant acme -c clients/console1/console.yaml  # she signs in as acme/ann");
     }
 
-    // A console stores the users of a tenant only once they sign in, so this asks the cores, with the console's key.
-    private static async Task<(Uri? Link, string? Error)> LinkInTenantAsync(
+    // The console's copy of the users may name an earlier account, and lacks idle tenants. So this queries the cores, with its key.
+    private static async Task<(Uri? Link, string? Error)> LinkAsync(
         ParseResult parse, string file, TeamSettings settings, string user, CancellationToken cancel)
     {
         var home = Path.GetDirectoryName(Path.GetFullPath(file))!;
         using var session = OperatorAccess.OpenSession(parse, home) ?? throw Failure.Invalid();
-        if (session.Tenant == DomainTenant.DefaultName || session.Domain.CopyFor is not null)
-            return TeamLinks.Make(settings.Directory, user);
         session.IsReadOnly = true; // The running console updates this directory.
+        if (session.Tenant == DomainTenant.DefaultName || session.Domain.CopyFor is not null)
+            return TeamLinks.Make(settings.Directory, user, await session.Cores.GetPeopleAsync(cancel));
         await session.CatchUpAsync(cancel);
         TenantChange.Find(session, session.Tenant);
         return TeamLinks.Make(settings.Directory, session.Tenant, await UserOperations.ReadAsync(session, cancel), user);

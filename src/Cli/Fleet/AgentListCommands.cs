@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Contracts;
 using Massif.Backup;
 using static System.FormattableString;
 
@@ -61,13 +62,15 @@ internal static class AgentListCommands
         var json = new Option<bool>("--json") { Description = "Print one JSON object per token." };
         return new Command("tokens", "List the enrollment tokens, without their secrets.") { json }.Bind(async (parse, session, cancel) =>
         {
-            var tokens = (await FleetOperations.ReadAsync(session, cancel)).Roster.Invitations.Select(one =>
+            var state = await FleetOperations.ReadAsync(session, cancel);
+            var creators = await TokenCreators.ReadAsync(session, TokenKind.Agent, cancel);
+            var tokens = state.Roster.Invitations.Select(one =>
                 new Token(one.Id(), one.Edge, one.Group, one.Uses, one.Expires,
-                    one.Expires <= DateTimeOffset.UtcNow, one.Tenant)).ToList();
-            var table = new TextTable("ID", "EDGE", "GROUP", "USES LEFT", "EXPIRES");
+                    one.Expires <= DateTimeOffset.UtcNow, one.Tenant, creators.GetValueOrDefault(one.Id()))).ToList();
+            var table = new TextTable("ID", "EDGE", "GROUP", "USES LEFT", "EXPIRES", "CREATOR");
             tokens.ForEach(one => table.Row(
                 one.Id, EdgeText(one.Edge, one.Tenant), one.Group, Invariant($"{one.Uses}"),
-                Invariant($"{one.Expires:u}{(one.Expired ? " (expired)" : "")}")));
+                Invariant($"{one.Expires:u}{(one.Expired ? " (expired)" : "")}"), one.Creator ?? "unknown"));
             if (parse.GetValue(json)) Output.PrintEach(parse, tokens);
             else if (tokens.Count > 0) table.Print(parse);
             else session.Show("There are no tokens. To create one: massif agent invite");
@@ -89,5 +92,5 @@ internal static class AgentListCommands
     private static string EdgeText(string edge, string? tenant) => tenant is null ? edge : $"{edge} (for {tenant})";
 
     private sealed record Token(string Id, string Edge, string Group, int Uses, DateTimeOffset Expires,
-        bool Expired, string? Tenant);
+        bool Expired, string? Tenant, string? Creator);
 }

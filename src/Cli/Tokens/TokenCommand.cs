@@ -11,7 +11,7 @@ internal static class TokenCommand
     public static Command Create() => new Command(
         "token",
         "Manage the read-only tokens with which scripts, Grafana and assistants query a console (docs/detect/query-api.md). " +
-        "Changes require the role admin.")
+        "Changes require the role admin, and a token ends when its creator loses that role.")
     {
         Add(), List(), Revoke(),
     }.WithExamples("massif token create grafana --expires 90d", "massif token ls", "massif token revoke grafana");
@@ -31,7 +31,8 @@ internal static class TokenCommand
         };
         var alarms = new Option<bool>("--alarms")
         {
-            Description = "Also let an assistant read incidents with their notes, alarms, rules and proofs at /mcp. Default: only events.",
+            Description = "Also allow lookups in tables, assets and indicator lists, and let an assistant read incidents with their " +
+                "notes, alarms, rules and proofs at /mcp. Default: only events.",
         };
         var command = new Command("create", "Create a token and print its secret, once. The cores store only a hash.")
         {
@@ -82,15 +83,17 @@ internal static class TokenCommand
         command.Bind(async (parse, session, cancel) =>
         {
             var tokens = await TokenOperations.ReadAsync(session, cancel);
-            var table = new TextTable("NAME", "CHANNELS", "EXPIRES", "READS");
+            var creators = await TokenCreators.ReadAsync(session, TokenKind.Query, cancel);
+            var table = new TextTable("NAME", "CHANNELS", "EXPIRES", "READS", "CREATOR");
             foreach (var token in tokens)
             {
                 var (name, channels, expires) = (token.Name, token.Channels, token.Expires?.UtcDateTime);
                 var expired = token.IsExpiredAt(DateTimeOffset.UtcNow);
                 var end = expires?.ToString("u", CultureInfo.InvariantCulture) ?? "never";
                 var (alarms, scope) = (token.Alarms == true, channels.Count == 0 ? "all" : string.Join(' ', channels));
-                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired, alarms });
-                else table.Row(name, scope, expired ? $"{end} (expired)" : end, alarms ? "events, alarms" : "events");
+                var creator = creators.GetValueOrDefault(name);
+                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired, alarms, creator });
+                else table.Row(name, scope, expired ? $"{end} (expired)" : end, alarms ? "events, alarms" : "events", creator ?? "unknown");
             }
 
             if (parse.GetValue(json)) return;

@@ -66,7 +66,7 @@ internal static class PeopleCommand
     private static Command Remove()
     {
         var name = Name();
-        var command = new Command("rm", "Remove a user's role, which revokes all access.") { name };
+        var command = new Command("rm", "Remove a user, with their credentials and the links and tokens that they created.") { name };
         command.Bind((parse, session, cancel) => UserOperations.ChangeAsync(session, present =>
         {
             var id = parse.GetValue(name)!;

@@ -45,6 +45,10 @@ internal sealed class ConsoleAudit : BackgroundService
     public void Record(string? user, string action, params (string Name, string? Value)[] details) =>
         Add(new(null, user), user, action, details);
 
+    /// <summary>Records a change of an account. These have one queue, so they keep their order and no searches displace them.</summary>
+    public void RecordInOrder(string? user, string action, params (string Name, string? Value)[] details) =>
+        Add(new(AccountAction.HistoryKind, null), user, action, details);
+
     /// <summary>Records a failed sign-in.</summary>
     /// <param name="context">The request.</param>
     /// <param name="user">The name if it has an account; otherwise null, because it may be a password in the wrong field.</param>

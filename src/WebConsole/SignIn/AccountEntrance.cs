@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Massif.WebConsole.SignIn;
 
 /// <summary>The entrance of a console for a team: people with a session get in, others only get the pages to sign in.</summary>
-internal sealed class AccountEntrance(SessionCookie cookie, TeamOptions options) : IEntrance
+internal sealed class AccountEntrance(SessionCookie cookie, TeamUsers users, TeamOptions options) : IEntrance
 {
     // Each of them checks by itself who asks. The assets are the same for everybody.
     private static readonly PathString[] Outside =
@@ -20,6 +20,7 @@ internal sealed class AccountEntrance(SessionCookie cookie, TeamOptions options)
     public async Task EnterAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
+        if (cookie.Read(context) is { Record.Person: var account }) await users.CatchUpAsync(account);
         var session = cookie.Read(context);
         if (session is not null) ConnectionLimiter.Pass(context);
         if (Outside.Any(path => request.Path.StartsWithSegments(path)))

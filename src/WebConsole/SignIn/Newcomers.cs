@@ -9,9 +9,10 @@ namespace Massif.WebConsole.SignIn;
 
 /// <summary>Gives a person who has a one-time link a way to sign in.</summary>
 internal sealed class Newcomers(
-    OneTimeLinks links, AccountStore accounts, Sessions sessions, TeamUsers users, VotingClient client, SigningKey key)
+    TeamParts team, AccountLinks links, TeamUsers users, WrongPasswords wrong, VotingClient client, SigningKey key)
 {
-    private const string Over = "This link has already been used or has expired. Ask an administrator for a new one.";
+    /// <summary>The error for a link that does not work.</summary>
+    public const string Over = "This link has been used or withdrawn, or has expired. Ask an administrator for a new one.";
 
     /// <summary>Makes a new account for the person of a link. Returns the person, or why there is no account.</summary>
     /// <param name="secret">The secret of the link.</param>
@@ -20,15 +21,21 @@ internal sealed class Newcomers(
     /// <remarks>All earlier ways of the person end: the reason for a new link may be that a stranger knows one of them.</remarks>
     public async Task<(string? Person, string? Error)> JoinAsync(string? secret, string? name, Func<Account, Account> way)
     {
-        using var link = links.Take(secret);
-        if (link is null) return (null, Over);
+        using var taken = await links.FindAsync(secret) is null ? null : team.Links.Take(secret);
+        if (taken is not { Link: var link }) return (null, Over);
         var person = link.Person ?? name ?? "";
         if (link.Person is null && !Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
         if (link.Person is null && await MakeFirstAdministratorAsync(person) is { } error) return (null, error);
-        if (await users.FindCurrentAsync(person) is null) return (null, Over);
-        accounts.Change(person, _ => way(new(person, RandomNumberGenerator.GetHexString(32, lowercase: true))));
-        link.Use();
-        sessions.EndAll(person);
+        if (link.Person is null) await team.People.AskAsync(default);
+        var (list, user) = (users.WatchOf(person)?.Now, DomainTenant.Split(person).Name);
+        if (list?.Find(user) is null) return (null, Over);
+        var account = new Account(person, RandomNumberGenerator.GetHexString(32, lowercase: true)) { Added = list.VersionsOf(user).Added };
+        if (link.Person is not null && account.Added > link.ListVersion) return (null, Over); // The list has changed just now.
+        team.Accounts.Change(person, _ => way(account));
+        taken.Use();
+        team.Sessions.EndAll(person);
+        wrong.Forget(person);
+        team.Audit.Record(person, AccountAction.LinkUsed, person, link.Creator?.Account);
         return (person, null);
     }
 

@@ -150,7 +150,7 @@ internal static partial class OpenIdSignIn
         }
 
         var (users, note) = (services.GetRequiredService<TeamUsers>(), isTaken ? "openid-taken" : "openid-unknown");
-        if (key is null && (person is null || await users.FindForSignInAsync(person) is null)
+        if (key is null && (person is null || await users.FindCurrentAsync(person) is null)
             && services.GetRequiredService<TeamOptions>().OpenId!.GroupsClaim is { } claim)
         {
             if (ticket.Principal!.FindFirst(claim) is null) await AddUserInfoAsync(ticket);

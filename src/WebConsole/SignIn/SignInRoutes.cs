@@ -28,7 +28,7 @@ internal static class SignInRoutes
         web.MapPost($"{SignIn}/password", PasswordAsync);
         web.MapPost($"{SignIn}/passkey/ask", (HttpContext context, PasskeySignIn passkeys) => passkeys.AskAsync(context));
         web.MapPost($"{SignIn}/passkey", PasskeyAsync);
-        web.MapGet(Join, JoinPageOf);
+        web.MapGet(Join, JoinPageOfAsync);
         web.MapPost($"{Join}/password", JoinAsync);
         web.MapPost($"{Passkeys}/ask", AskForPasskeyAsync);
         web.MapPost(Passkeys, AddPasskeyAsync);
@@ -40,9 +40,9 @@ internal static class SignInRoutes
             ? Results.Redirect(LocalPath.Of(next))
             : new RazorComponentResult<SignInPage>(new { Next = LocalPath.Of(next), Note = note, Provider = options.OpenId?.Name });
 
-    private static RazorComponentResult<JoinPage> JoinPageOf(string? key, OneTimeLinks links, TeamOptions options)
+    private static async Task<RazorComponentResult<JoinPage>> JoinPageOfAsync(string? key, AccountLinks links, TeamOptions options)
     {
-        var link = links.Find(key);
+        var link = await links.FindAsync(key);
         return new(new { Key = key, link?.Person, link?.Until, Provider = options.OpenId?.Name });
     }
 
@@ -61,22 +61,24 @@ internal static class SignInRoutes
                 $"Too many failed attempts. Password sign-in is locked until {until:HH:mm} UTC. Passkeys still work."));
         }
 
-        if (!Massif.WebConsole.Passwords.Is(form.Password, accounts.Find(name)?.Password))
-            return Fail(context, accounts.Find(name)?.Name, "wrong_password", 401, "Incorrect user name or password.");
+        var account = accounts.Find(name);
+        if (!Massif.WebConsole.Passwords.Is(form.Password, account?.Password))
+            return Fail(context, account?.Name, "wrong_password", 401, "Incorrect user name or password.");
         wrong.WasRight(name, address);
-        return await BeginAsync(context, cookie, users, name);
+        turn.Dispose(); // The cores may be slow, and other passwords must not wait for them.
+        return await BeginAsync(context, cookie, users, account!);
     }
 
     private static async Task<IResult> PasskeyAsync(
         PasskeyAnswer answer, HttpContext context, PasskeySignIn passkeys, TeamUsers users, SessionCookie cookie) =>
         await passkeys.CheckAsync(context, answer) is { } account
-            ? await BeginAsync(context, cookie, users, account.Name)
+            ? await BeginAsync(context, cookie, users, account)
             : Fail(context, null, "unknown_passkey", 401, "This passkey is not registered with this console.");
 
     private static async Task<IResult> JoinAsync(
-        JoinForm form, HttpContext context, Passwords passwords, Newcomers newcomers, OneTimeLinks links, SessionCookie cookie)
+        JoinForm form, HttpContext context, Passwords passwords, Newcomers newcomers, AccountLinks links, SessionCookie cookie)
     {
-        if (links.Find(form.Key) is null) return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
+        if (await links.FindAsync(form.Key) is null) return Fail(context, null, "wrong_link", 410, Newcomers.Over);
         var password = form.Password ?? "";
         if (Massif.WebConsole.Passwords.ErrorIn(password, DomainTenant.Split(NameOf(form.Name)).Name) is { } error)
             return Refuse(400, error);
@@ -95,7 +97,7 @@ internal static class SignInRoutes
 
     /// <summary>For a person with a session, or with a one-time link.</summary>
     private static async Task<IResult> AskForPasskeyAsync(
-        JoinForm form, HttpContext context, PasskeySignIn passkeys, OneTimeLinks links, AccountStore accounts, SessionCookie cookie,
+        JoinForm form, HttpContext context, PasskeySignIn passkeys, AccountLinks links, AccountStore accounts, SessionCookie cookie,
         Sessions sessions)
     {
         if (form.Key is null)
@@ -108,8 +110,7 @@ internal static class SignInRoutes
                 : Refuse(403, "Please sign in again. Adding a passkey requires a recent sign-in.");
         }
 
-        if (links.Find(form.Key) is not { } link)
-            return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
+        if (await links.FindAsync(form.Key) is not { } link) return Fail(context, null, "wrong_link", 410, Newcomers.Over);
         var name = link.Person ?? NameOf(form.Name);
         return link.Person is not null || Person.IsName(name)
             ? Results.Ok(await passkeys.AskForNewAsync(context, name, id: null))
@@ -137,12 +138,16 @@ internal static class SignInRoutes
         return Results.NoContent();
     }
 
-    private static async Task<IResult> BeginAsync(HttpContext context, SessionCookie cookie, TeamUsers users, string name)
+    private static async Task<IResult> BeginAsync(HttpContext context, SessionCookie cookie, TeamUsers users, Account account)
     {
-        // Only the provider knows whether a user is still in a group.
-        if (await users.FindForSignInAsync(name) is not { IsFromGroups: false })
-            return Fail(context, name, "no_role", 403, NotAllowed);
-        cookie.Begin(context, name);
+        // Only the provider knows whether a user is still in a group. A link may have replaced the account while the cores responded.
+        if (await users.FindCurrentAsync(account.Name) is not { IsFromGroups: false }
+            || context.RequestServices.GetRequiredService<AccountStore>().Find(account.Name)?.Id != account.Id)
+        {
+            return Fail(context, account.Name, "no_role", 403, NotAllowed);
+        }
+
+        cookie.Begin(context, account.Name);
         return Results.NoContent();
     }
 

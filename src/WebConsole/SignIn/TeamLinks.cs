@@ -14,12 +14,14 @@ public static class TeamLinks
     /// <summary>Makes a link for a person. Returns it, or why there is none.</summary>
     /// <param name="directory">The directory of a console that was started at least once.</param>
     /// <param name="person">The name of the person.</param>
-    public static (Uri? Link, string? Error) Make(string directory, string person)
+    /// <param name="current">The users as the cores report them; null to rely on the console's copy.</param>
+    public static (Uri? Link, string? Error) Make(string directory, string person, PeopleList? current = null)
     {
-        if (PeopleWatch.ReadKept(directory) is not { } people) return NeverRun(directory);
+        if (PeopleWatch.ReadKept(directory) is not { } kept) return NeverRun(directory);
+        var people = current?.Version > kept.Version ? current : kept;
         if (people.Find(person) is null)
             return (null, $"The domain has no user {person}. See: massif user ls");
-        return Create(directory, person);
+        return Create(directory, person, people);
     }
 
     /// <summary>The same, for a user of a tenant on the provider's console.</summary>
@@ -32,7 +34,7 @@ public static class TeamLinks
         ArgumentNullException.ThrowIfNull(users);
         return users.Find(user) is null
             ? (null, $"The tenant {tenant} has no user {user}. See: massif user ls --tenant {tenant}")
-            : Create(directory, DomainTenant.Qualify(tenant, user));
+            : Create(directory, DomainTenant.Qualify(tenant, user), users);
     }
 
     /// <summary>Returns the link for the first administrator whose secret is in a file; null if that is missing or too old.</summary>
@@ -48,10 +50,11 @@ public static class TeamLinks
     private static (Uri? Link, string? Error) NeverRun(string directory) =>
         (null, $"No team console has run in {directory} yet.");
 
-    private static (Uri? Link, string? Error) Create(string directory, string account)
+    private static (Uri? Link, string? Error) Create(string directory, string account, PeopleList users)
     {
         var address = AddressFileIn(directory);
         if (!File.Exists(address)) return NeverRun(directory);
-        return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(account)), null);
+        var secret = new OneTimeLinks(directory, TimeProvider.System).Make(account, listVersion: users.Version);
+        return (Of(new(File.ReadAllText(address)), secret), null);
     }
 }

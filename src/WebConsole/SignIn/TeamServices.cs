@@ -43,11 +43,16 @@ internal static class TeamServices
             provider.GetRequiredService<AccountStore>(), provider.GetRequiredService<Sessions>(),
             provider.GetRequiredService<PeopleWatch>(), provider.GetRequiredService<VotingClient>(), key, log));
         services.AddHostedService(provider => provider.GetRequiredService<PeopleWatch>());
+        services.AddSingleton<AccountAudit>();
         services.AddSingleton<TeamParts>();
         services.AddSingleton(provider => new TeamUsers(
             provider.GetRequiredService<TeamParts>(), provider.GetRequiredService<VotingClient>(), key.Domain, directory, pause,
             provider.GetRequiredService<TimeProvider>(), log));
         services.AddHostedService(provider => provider.GetRequiredService<TeamUsers>());
+        services.AddSingleton(provider => new AccountLinks(
+            provider.GetRequiredService<OneTimeLinks>(), provider.GetRequiredService<TeamUsers>(),
+            provider.GetRequiredService<AccountAudit>(), pause, provider.GetRequiredService<TimeProvider>(), log));
+        services.AddHostedService(provider => provider.GetRequiredService<AccountLinks>());
         services.AddSingleton<Passwords>();
         services.AddSingleton<WrongPasswords>();
         services.AddSingleton<PasskeyStates>();

@@ -85,6 +85,7 @@ internal sealed class TokenAccess(VotingClient client, ConsoleAudit audit, TimeP
     {
         // A key of the provider names the users of a tenant with that tenant.
         var cores = client.In(tenant).For(domain?.CopyFor is null ? DomainTenant.Qualify(tenant, token.AsUser()) : token.AsUser());
+        if (token.Alarms != true) cores = cores.AsEventReader();
         return token.Channels.Count > 0 ? cores.AsRestricted() : cores;
     }
 }

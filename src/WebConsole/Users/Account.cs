@@ -7,6 +7,10 @@ namespace Massif.WebConsole;
 /// <param name="Id">A random id, by which passkeys know the account. A later account of the same name has another one.</param>
 internal sealed record Account(string Name, string Id)
 {
+    /// <summary>Gets the version of the list that added its user. It is no account of a later user with that name.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Added { get; init; }
+
     /// <summary>Gets the hash of the password, as <see cref="Passwords"/> writes it; null if there is none.</summary>
     public string? Password { get; init; }
 

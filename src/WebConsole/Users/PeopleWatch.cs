@@ -16,6 +16,8 @@ internal sealed class PeopleWatch : BackgroundService
     // If the file is lost, the first answer can be an earlier list, without somebody who is new.
     private static readonly TimeSpan SurelyGone = TimeSpan.FromMinutes(1);
 
+    private static readonly TimeSpan RefreshTimeout = TimeSpan.FromSeconds(5);
+
     private readonly VotingClient _client;
     private readonly AccountStore _accounts;
     private readonly Sessions _sessions;
@@ -27,6 +29,8 @@ internal sealed class PeopleWatch : BackgroundService
     private readonly SemaphoreSlim _gate = new(1);
     private volatile PeopleList? _now;
     private volatile GroupsResponse? _groups;
+    private volatile bool _hasAsked;
+    private long _polls;
 
     /// <summary>Reads the last list.</summary>
     public PeopleWatch(
@@ -43,6 +47,9 @@ internal sealed class PeopleWatch : BackgroundService
 
     /// <summary>Gets the list; null until the replicas have answered for the first time.</summary>
     public PeopleList? Now => _now;
+
+    /// <summary>Gets whether it has queried the replicas since the console started, with or without a response.</summary>
+    public bool HasAsked => _hasAsked;
 
     /// <summary>Gets the tenant that precedes the names of these users' accounts. It ignores other accounts.</summary>
     public string Tenant { get; init; } = DomainTenant.DefaultName;
@@ -61,32 +68,40 @@ internal sealed class PeopleWatch : BackgroundService
         var file = Path.Combine(directory, FileName);
         if (!File.Exists(file)) return null;
         var kept = JsonSerializer.Deserialize(File.ReadAllBytes(file), FileJsonContext.Default.KeptPeople)!;
-        return PeopleList.Parse(file, kept.Text, new())?.WithVersion(kept.Version);
+        return PeopleList.Parse(file, kept.Text, new())?.WithVersion(kept.Version, kept.Accounts);
     }
 
-    /// <summary>Returns a person who may use this console; null for others.</summary>
+    /// <summary>Returns the user of an account; null if there is no such account, or it may not use this console.</summary>
     public Person? Find(string name) => Find(name, _now, _groups);
 
-    /// <summary>Asks the replicas now.</summary>
+    /// <summary>Asks the replicas for a request that is waiting. If they hang, the last list holds.</summary>
+    public Task RefreshAsync() => _now is null ? AskAsync(default) : Task.WhenAny(AskAsync(default), Task.Delay(RefreshTimeout));
+
+    /// <summary>Asks the replicas now. Callers that are waiting share the next query.</summary>
     public async Task AskAsync(CancellationToken cancel)
     {
+        var begunBefore = Interlocked.Read(ref _polls);
         await _gate.WaitAsync(cancel);
         try
         {
+            if (_polls != begunBefore) return;
+            Interlocked.Increment(ref _polls);
+
             // f + 1 replicas that are behind can agree on an earlier list, and one of them may even be a faulty one that repeats it.
             if (await _client.GetPeopleAsync(cancel) is not { } list || list.Version < _now?.Version) return;
-            var (before, earlier, isNew) = (_now, _groups, list.Text != _now?.Text);
+            var (before, earlier, isNew) = (_now, _groups, list.Text != _now?.Text || list.Version != _now.Version);
             var groups = GroupConsole is null ? null : await _client.QueryAsync(GroupApi.Get, Empty.Value, cancel);
             (_now, _groups) = (list, groups?.Version > (earlier?.Version ?? -1) ? groups : earlier);
             if (isNew) Keep(list);
             // Also of who may see other channels now: an open page still has what it has shown.
             _sessions.EndWhere(name =>
                 IsOwn(name) && (Find(name) is not { } person || HasOtherChannels(person, Find(name, before, earlier))));
-            RemoveAccounts(list);
+            RemoveAccounts(list, before);
             if (isNew || _groups != earlier) Changed?.Invoke();
         }
         finally
         {
+            _hasAsked |= !cancel.IsCancellationRequested;
             _gate.Release();
         }
     }
@@ -115,17 +130,19 @@ internal sealed class PeopleWatch : BackgroundService
     private Person? FindListed(string account, PeopleList? list) =>
         IsOwn(account) ? list?.Find(DomainTenant.Split(account).Name) : null;
 
-    private Person? Find(string name, PeopleList? list, GroupsResponse? groups) =>
-        _accounts.Find(name) is not { IsFromGroups: true } ? FindListed(name, list)
-        : list?.Find(name) is null ? groups?.FindUser(GroupConsole, name)
-        : null;
+    private Person? Find(string name, PeopleList? list, GroupsResponse? groups) => _accounts.Find(name) switch
+    {
+        { IsFromGroups: true } => list?.Find(name) is null ? groups?.FindUser(GroupConsole, name) : null,
+        { } account when FindListed(name, list) is { } user && list!.VersionsOf(user.Name).Added == account.Added => user,
+        _ => null,
+    };
 
     private void Keep(PeopleList list)
     {
         try
         {
-            PrivateFile.Write(
-                _file, JsonSerializer.SerializeToUtf8Bytes(new KeptPeople(list.Version, list.Text), FileJsonContext.Default.KeptPeople));
+            var kept = new KeptPeople(list.Version, list.Text, list.Accounts);
+            PrivateFile.Write(_file, JsonSerializer.SerializeToUtf8Bytes(kept, FileJsonContext.Default.KeptPeople));
         }
         catch (IOException error)
         {
@@ -134,15 +151,20 @@ internal sealed class PeopleWatch : BackgroundService
     }
 
     // Otherwise a later person of the same name would share it.
-    private void RemoveAccounts(PeopleList list)
+    private void RemoveAccounts(PeopleList list, PeopleList? before)
     {
         if (list.Version == 0) return; // Who has an account was in a later list.
         var now = _time.GetUtcNow();
-        var listed = _accounts.All.Where(one => !one.IsFromGroups && IsOwn(one.Name)).Select(one => one.Name);
-        foreach (var name in listed.Where(name => FindListed(name, list) is null).ToList())
+        foreach (var account in _accounts.All.Where(one => !one.IsFromGroups && IsOwn(one.Name)))
         {
-            _missing.TryAdd(name, now);
-            if (now - _missing[name] >= SurelyGone) _accounts.Remove(name);
+            if (FindListed(account.Name, list) is { } user)
+            {
+                if (list.VersionsOf(user.Name).Added > account.Added) _accounts.Remove(account.Name);
+                continue;
+            }
+
+            _missing.TryAdd(account.Name, now);
+            if (FindListed(account.Name, before) is not null || now - _missing[account.Name] >= SurelyGone) _accounts.Remove(account.Name);
         }
 
         foreach (var name in _missing.Keys.Where(name => FindListed(name, list) is not null || _accounts.Find(name) is null).ToList())
@@ -153,4 +175,5 @@ internal sealed class PeopleWatch : BackgroundService
 /// <summary>What the file says of the last list.</summary>
 /// <param name="Version">Its version (<see cref="PeopleList.Version"/>).</param>
 /// <param name="Text">Its text.</param>
-internal sealed record KeptPeople(long Version, string Text);
+/// <param name="Accounts">Since when its users exist.</param>
+internal sealed record KeptPeople(long Version, string Text, IReadOnlyList<AccountVersions>? Accounts = null);

@@ -6,7 +6,9 @@ namespace Massif.WebConsole;
 /// <param name="Sessions">Who is signed in.</param>
 /// <param name="Links">One-time links.</param>
 /// <param name="Passwords">Hashes of passwords.</param>
-internal sealed record TeamParts(PeopleWatch People, AccountStore Accounts, Sessions Sessions, OneTimeLinks Links, Passwords Passwords)
+/// <param name="Audit">Records changes of accounts.</param>
+internal sealed record TeamParts(
+    PeopleWatch People, AccountStore Accounts, Sessions Sessions, OneTimeLinks Links, Passwords Passwords, AccountAudit Audit)
 {
     /// <summary>Raised when anything of it changes.</summary>
     public event Action Changed
@@ -16,6 +18,7 @@ internal sealed record TeamParts(PeopleWatch People, AccountStore Accounts, Sess
             People.Changed += value;
             Accounts.Changed += value;
             Sessions.Changed += value;
+            Links.Changed += value;
         }
 
         remove
@@ -23,6 +26,7 @@ internal sealed record TeamParts(PeopleWatch People, AccountStore Accounts, Sess
             People.Changed -= value;
             Accounts.Changed -= value;
             Sessions.Changed -= value;
+            Links.Changed -= value;
         }
     }
 }

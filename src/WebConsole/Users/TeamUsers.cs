@@ -20,6 +20,9 @@ internal sealed class TeamUsers(
         domain.Tenant.IsDefault ? [.. domain.Tenants.Where(IsPresent).Select(one => one.Name)] : [];
     private readonly ConcurrentDictionary<string, Lazy<PeopleWatch>> _watches = new(StringComparer.Ordinal);
 
+    /// <summary>Raised when the list of any tenant is another one.</summary>
+    public event Action? Changed;
+
     /// <summary>Returns where a console keeps the files of a tenant.</summary>
     public static string DirectoryOf(string console, string tenant) => Path.Combine(console, "tenants", tenant);
 
@@ -33,13 +36,17 @@ internal sealed class TeamUsers(
     public async Task<Person?> FindCurrentAsync(string account)
     {
         if (WatchOf(account) is not { } watch) return null;
-        await watch.AskAsync(default);
+        await watch.RefreshAsync();
         return watch.Find(account);
     }
 
-    /// <summary>Returns the user who signs in to an account. A tenant's list is rarely polled without a session.</summary>
-    public async Task<Person?> FindForSignInAsync(string account) =>
-        CurrentUser.TenantOf(account) is null ? Find(account) : await FindCurrentAsync(account);
+    /// <summary>Reads an account's list unless that was done since the start. Its user may have been removed meanwhile.</summary>
+    public Task CatchUpAsync(string account) =>
+        WatchOf(account) is { HasAsked: false } watch ? watch.RefreshAsync() : Task.CompletedTask;
+
+    /// <summary>Returns the users among whom an account belongs; null if the domain lacks its tenant.</summary>
+    public PeopleWatch? WatchOf(string account) =>
+        CurrentUser.TenantOf(account) is not { } tenant ? team.People : _tenants.Contains(tenant) ? In(tenant) : null;
 
     /// <inheritdoc />
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -47,6 +54,7 @@ internal sealed class TeamUsers(
         // A tenant that is merely unknown stays: the description may be older than the accounts.
         var removed = domain.Tenants.Where(tenant => tenant.IsRemoved).Select(tenant => tenant.Name).ToHashSet();
         if (removed.Count > 0) Remove(removed);
+        team.People.Changed += OnChanged;
         return base.StartAsync(cancellationToken);
     }
 
@@ -78,20 +86,21 @@ internal sealed class TeamUsers(
         return In(tenant).Now;
     }
 
-    private PeopleWatch? WatchOf(string account) =>
-        CurrentUser.TenantOf(account) is not { } tenant ? team.People : _tenants.Contains(tenant) ? In(tenant) : null;
+    private void OnChanged() => Changed?.Invoke();
 
     private PeopleWatch CreateWatch(string tenant)
     {
         var home = DirectoryOf(directory, tenant);
         PrivateFile.MakeDirectory(home);
-        return new(client.In(tenant), team.Accounts, team.Sessions, home, pause, time, log) { Tenant = tenant };
+        var watch = new PeopleWatch(client.In(tenant), team.Accounts, team.Sessions, home, pause, time, log) { Tenant = tenant };
+        watch.Changed += OnChanged;
+        return watch;
     }
 
     private void Remove(HashSet<string> tenants)
     {
         team.Sessions.EndWhere(IsRemoved);
-        team.Links.RemoveWhere(IsRemoved);
+        team.Links.RemoveWhere(link => link.Person is { } account && IsRemoved(account));
         foreach (var account in team.Accounts.All.Where(one => IsRemoved(one.Name))) team.Accounts.Remove(account.Name);
         foreach (var home in tenants.Select(tenant => DirectoryOf(directory, tenant)).Where(Directory.Exists))
             Directory.Delete(home, recursive: true);

@@ -47,6 +47,12 @@ internal sealed class WrongPasswords(TimeProvider time)
         }
     }
 
+    /// <summary>Forgets the wrong passwords of an account whose password has been replaced.</summary>
+    public void Forget(string name)
+    {
+        lock (_gate) _tries.Remove(name);
+    }
+
     /// <summary>Returns the name under which an address is limited. A provider gives each customer at least 2^64 IPv6 addresses.</summary>
     public static string PlaceOf(IPAddress address)
     {

@@ -32,10 +32,10 @@ public sealed class AuditTrailTests
         await File.WriteAllTextAsync(settings, $"id: console1\nlisten: \"{it.Address}:7700\"\n");
         using var console = new TestProcess(it.At("console.log"), ["console", "-c", settings]);
         var files = TeamSettings.Load(settings).Settings!.Directory;
-        await Wait.UntilAsync(() => Task.FromResult(TeamLinks.Make(files, "bob").Link is not null), () => console.LastWords());
-        var link = TeamLinks.Make(files, "bob").Link!;
+        Uri? link = null;
+        await Wait.UntilAsync(() => Task.FromResult((link = TeamLinks.Make(files, "bob").Link) is not null), () => console.LastWords());
         using var browser = new HttpClient { BaseAddress = link };
-        await JoinAsync(browser, link);
+        await JoinAsync(browser, link!);
         await PostAsync(browser, "/sign-in/password", new { name = "bob", password = "wrong" }, HttpStatusCode.Unauthorized);
         await PostAsync(browser, "/sign-in/password", new { name = "hunter2", password = "wrong" }, HttpStatusCode.Unauthorized);
         await File.WriteAllTextAsync(it.At("policy"), await browser.GetStringAsync("/ledger/policy"));
@@ -57,8 +57,8 @@ public sealed class AuditTrailTests
             () => string.Join('\n', entries.Select(entry => entry.Record.Describe())) + console.LastWords());
         Assert.Equal(
             [
-                " sign_in_failed", "bob export", "bob proof", "bob sign_in", "bob sign_in_failed", "bob sign_out", "carol proof",
-                "carol sign_in",
+                " link_created", " link_created", " sign_in_failed", "bob export", "bob link_used", "bob proof", "bob sign_in",
+                "bob sign_in_failed", "bob sign_out", "carol link_used", "carol proof", "carol sign_in",
             ],
             Of("console/console1").Select(record => $"{record.User} {record.Action}").Order(StringComparer.Ordinal));
         Assert.DoesNotContain(entries, entry => entry.Record.Describe().Contains("hunter2", StringComparison.Ordinal));

@@ -59,8 +59,20 @@ public sealed class QueryRouteTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_token_without_alarms_looks_up_nothing()
+    {
+        string[] queries =
+        [
+            "| eval u=\"ann\" | lookup owners u", "| stats count() by host.name | lookup owners host.name", "| lookup assets host.name",
+            "host.name IN [search order | lookup owners host.name | top host.name]",
+        ];
+        foreach (var query in queries) Assert.Contains("--alarms", $"{await GetAsync($"query={query}", 400)}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Bad_input_is_named()
     {
+        UseNewToken("analyst", alarms: true);
         (string Parameters, string Error)[] cases =
         [
             ("", "query: is missing"), ("query=a&from=1h", "'from'"), ("query=a&query=b", "more than once"), ("query=a&limit=0", "limit:"),
@@ -270,9 +282,9 @@ public sealed class QueryRouteTests : IAsyncLifetime, IDisposable
 
     private async Task<string> RowsAsync(string parameters) => (await GetAsync(parameters)).GetProperty("rows").GetRawText();
 
-    private void UseNewToken(string name, DateTimeOffset? expires = null, string[]? channels = null)
+    private void UseNewToken(string name, DateTimeOffset? expires = null, string[]? channels = null, bool? alarms = null)
     {
-        var token = new QueryToken(name, TokenApi.HashOf($"massif_{name}"), channels ?? [], expires);
+        var token = new QueryToken(name, TokenApi.HashOf($"massif_{name}"), channels ?? [], expires, alarms);
         _team.Decide(DecisionKind.Tokens, new TokenEdit(name, token).ToString());
         _http.DefaultRequestHeaders.Authorization = new("Bearer", $"massif_{name}");
     }

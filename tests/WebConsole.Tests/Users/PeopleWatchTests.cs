@@ -16,7 +16,7 @@ public sealed class PeopleWatchTests : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync()
     {
-        _team = await TestTeam.StartAsync();
+        _team = await TestTeam.StartAsync(level: FeatureLevels.Level4); // Its lists fit an account that a test makes by hand.
         _client = new(_team.Replicas.Options);
         (_accounts, _sessions) = (new(_files.FullName), new(_files.FullName, _time, Assert.Fail));
         _accounts.Change("alice", account => account with { Password = "a hash" });
@@ -67,12 +67,22 @@ public sealed class PeopleWatchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Who_is_gone_is_signed_out_at_once_and_loses_the_account_later()
+    public async Task Who_is_removed_loses_the_sessions_and_the_account_at_once()
     {
         Decide("alice");
         using var people = Watch();
         await people.AskAsync(default);
         Decide("bob");
+        await people.AskAsync(default);
+        Assert.Empty(_sessions.Of("alice"));
+        Assert.Null(_accounts.Find("alice"));
+    }
+
+    [Fact]
+    public async Task Who_is_missing_from_the_first_list_is_signed_out_at_once_and_loses_the_account_later()
+    {
+        Decide("bob");
+        using var people = Watch();
         await people.AskAsync(default);
         Assert.Empty(_sessions.Of("alice"));
         Assert.NotNull(_accounts.Find("alice"));

@@ -6,6 +6,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Massif.WebConsole.Tests;
 
@@ -97,6 +98,10 @@ public sealed class TeamAccessTests : IAsyncLifetime
             await RefusedAsync(HttpStatusCode.Unauthorized, browser, "/sign-in/password", new { name = "bob", password = $"wrong {i}" });
         var right = new { name = "bob", password = TestTeam.Password };
         await RefusedAsync(HttpStatusCode.TooManyRequests, browser, "/sign-in/password", right);
+
+        var key = TestTeam.KeyOf(TeamLinks.Make(_team.Files, "bob").Link!);
+        await TakenAsync(browser, "/join/password", new { key, password = TestTeam.Password });
+        await TakenAsync(browser, "/sign-in/password", right); // The link has lifted the lock.
     }
 
     [Fact]
@@ -137,7 +142,8 @@ public sealed class TeamAccessTests : IAsyncLifetime
         using var browser = await _team.SignInAsync("bob", PersonRole.Operator);
         _team.Decide(DecisionKind.People, PeopleList.Parse("people", _team.Order.People, new())!.Without("bob"));
         await Wait.UntilAsync(async () => !await IsSignedInAsync(browser), () => "bob is still signed in");
-        await RefusedAsync(HttpStatusCode.Forbidden, browser, "/sign-in/password", new { name = "bob", password = TestTeam.Password });
+        await _team.Console.Services.GetRequiredService<PeopleWatch>().AskAsync(default); // The account ends just after the session.
+        await RefusedAsync(HttpStatusCode.Unauthorized, browser, "/sign-in/password", new { name = "bob", password = TestTeam.Password });
     }
 
     [Fact]

@@ -66,7 +66,10 @@ public sealed class TeamPageTests : IAsyncLifetime
         await _team.RestartAsync(); // It submits its records when it stops, or keeps them for the next start.
         await Wait.UntilAsync(() => _team.Order.Audit.Count(record => record.Action == AuditAction.SignIn) == 3);
         Assert.Equal(
-            ["alice sign_in", "bob sign_in", "bob search", "bob search", "bob sign_out", "bob sign_in"],
+            [
+                "alice link_used", "alice sign_in", "alice link_created", "bob link_used", "bob sign_in", "bob search", "bob search",
+                "bob sign_out", "bob sign_in",
+            ],
             _team.Order.Audit.OrderBy(record => record.Time).Select(record => $"{record.User} {record.Action}"));
     }
 
@@ -119,11 +122,11 @@ public sealed class TeamPageTests : IAsyncLifetime
         await using var alice = await OpenAsync("alice", PersonRole.Administrator, "/users");
         var sees = alice.Page.GetByLabel("Channels visible to bob");
         await sees.FillAsync("payments, events");
-        await sees.PressAsync("Tab");
+        await alice.Page.GetByText("Save", new() { Exact = true }).ClickAsync();
         await Wait.UntilAsync(() => _team!.Order.People.Contains("channels: [payments, events]", StringComparison.Ordinal));
         await alice.CheckBothAsync("people with channels");
         await sees.FillAsync("Pay]ments");
-        await sees.PressAsync("Tab");
+        await alice.Page.GetByText("Save", new() { Exact = true }).ClickAsync();
         await alice.Page.GetByText("is not a valid channel name").WaitForAsync();
 
         await bob.Page.GetByRole(AriaRole.Heading, new() { Name = "Sign in" }).WaitForAsync(); // The page still had what he saw before.

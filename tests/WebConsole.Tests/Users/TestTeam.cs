@@ -48,12 +48,14 @@ internal sealed class TestTeam : IAsyncDisposable
     public AdvancedClock Clock { get; } = new();
 
     public static async Task<TestTeam> StartAsync(
-        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000)
+        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000,
+        int level = FeatureLevels.Newest)
     {
         // The cores report the newest level, so they have to read searches at it.
         var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: archive is not null);
         var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax };
-        team._domain = team.Replicas.Domain.With(
+        team._domain = team.Replicas.Domain.At(
+            level,
             new("operator", OperatorRole.Admin, team._operatorKey.PublicKey),
             new("console1", OperatorRole.Console, team._consoleKey.PublicKey));
         team.Order = new(team._domain);
@@ -69,10 +71,11 @@ internal sealed class TestTeam : IAsyncDisposable
     }
 
     /// <summary>Ends the console and starts it again with the same files, and perhaps with another provider.</summary>
-    public async Task RestartAsync(OpenIdProvider? openId = null)
+    public async Task RestartAsync(OpenIdProvider? openId = null, Action? whileStopped = null)
     {
         _openId = openId ?? _openId;
         await Console.DisposeAsync();
+        whileStopped?.Invoke();
         await StartConsoleAsync(Console.Address.Port);
     }
 
@@ -84,6 +87,19 @@ internal sealed class TestTeam : IAsyncDisposable
         var time = kind != DecisionKind.People ? now : next > now.AddMinutes(-5) ? next : now.AddMinutes(-5);
         Assert.Null(Order.Decide(SignedText.Sign(_domain, kind, "operator", _operatorKey, time, text).ToBytes()));
     }
+
+    /// <summary>Gives a user a role at the command line, or removes the user. The console learns it by itself.</summary>
+    public void SetRole(string name, PersonRole? role) =>
+        Decide(DecisionKind.People, role is { } next ? Order.PeopleNow.With(new(name, next)) : Order.PeopleNow.Without(name));
+
+    /// <summary>Restarts the console in the domain at the newest feature level, whose cores have the same users.</summary>
+    public Task UpgradeAsync() => RestartAsync(whileStopped: () =>
+    {
+        var users = Order.PeopleNow;
+        Order = new(_domain = Replicas.Domain.With([.. _domain.Operators]));
+        Order.Query(state => state.People).Restore([.. BitConverter.GetBytes(users.Version), .. Encoding.UTF8.GetBytes(users.Text)]);
+        foreach (var replica in Replicas.Replicas) replica.Order = Order;
+    });
 
     /// <summary>The edge says what became of the last command, or answers it.</summary>
     public void Report(CommandOutcome outcome, string detail = "")
@@ -158,7 +174,7 @@ internal sealed class TestTeam : IAsyncDisposable
 
     private async Task GiveRoleAsync(string name, PersonRole role)
     {
-        Decide(DecisionKind.People, PeopleList.Parse("people", Order.People, new())!.With(new(name, role)));
+        SetRole(name, role);
         await Console.Services.GetRequiredService<PeopleWatch>().AskAsync(default);
     }
 
@@ -166,7 +182,9 @@ internal sealed class TestTeam : IAsyncDisposable
     private async Task<CookieContainer> BeginSessionAsync(string name, PersonRole role)
     {
         await GiveRoleAsync(name, role);
-        Console.Services.GetRequiredService<AccountStore>().Change(name, account => account with { Password = PasswordHash.Value });
+        var added = Console.Services.GetRequiredService<PeopleWatch>().Now!.VersionsOf(name).Added;
+        Console.Services.GetRequiredService<AccountStore>()
+            .Change(name, account => account with { Password = PasswordHash.Value, Added = added });
         var context = new DefaultHttpContext
         {
             Request = { Scheme = Console.Address.Scheme },
