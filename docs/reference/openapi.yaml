@@ -3350,7 +3350,7 @@ paths:
   /v1/backup/completed:
     post:
       operationId: reportBackup
-      summary: Report a complete backup of the domain
+      summary: Report a finished backup of the domain
       description: The core stores its time, and reports it in /v1/status.
       parameters:
       - name: age
@@ -3361,6 +3361,12 @@ paths:
           type: integer
           minimum: 0
           maximum: 31622400
+      - name: gaps
+        in: query
+        description: The number of its gaps. Absent if it is complete.
+        schema:
+          type: integer
+          minimum: 1
       - $ref: '#/components/parameters/User'
       requestBody:
         required: true
@@ -7268,6 +7274,10 @@ components:
           type: string
           format: date-time
           description: The time of the last complete backup of the domain that was reported to it. Absent if it knows of none.
+        incomplete_backup:
+          type: string
+          format: date-time
+          description: The time of a later backup that has a gap. Absent if there is none.
         order_trouble:
           type: string
           description: Why correlation receives no events. Absent if healthy.

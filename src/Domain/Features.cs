@@ -306,7 +306,7 @@ public enum Feature
     /// <summary>A hold covers events by their own time too, and the provider bounds the holds of tenants.</summary>
     WholeHolds,
 
-    /// <summary>A restore repeats the later decisions of every tenant, or tells the tenant that they are lost.</summary>
+    /// <summary>Every backup has the evidence and cold keys, the cores report its gap, and a restore tells each tenant what it lost.</summary>
     RestoreNotices,
 
     /// <summary>Credentials and tokens end with their account or creator; the history shows account changes and requests.</summary>

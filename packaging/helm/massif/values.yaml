@@ -76,7 +76,7 @@ backup:
   operatorSecret: "" # A Secret with the files of an administrator's directory, clients/ID.
   volume: {} # Storage that outlasts the cluster, such as {nfs: {server: NAME, path: /massif}}.
   directory: main # The backup's directory on that volume.
-  recipients: [] # age public keys. Without any, nothing is encrypted, and kept evidence and the cold keys are left out.
+  recipients: [] # age public keys. Without any, only the evidence key and the cold keys are encrypted, for operatorSecret.
   args: [] # Further options, such as [--keep-days, "400"].
   serviceAccount: {name: "", create: true, annotations: {}} # For a role that may read the cold store.
   timeoutSeconds: 21600 # A run that hangs would suppress all later ones. The next one continues where it was stopped.

@@ -9,6 +9,7 @@ internal sealed class BackupCheck : StateCheck
     private const long MaxAgeSeconds = 26 * TimeSpan.SecondsPerHour;
 
     private const string Remedy = "run massif domain backup on a schedule, and read its errors; see docs/operate/backup.md";
+    private const string GapRemedy = "massif domain backup names it; remove its cause, and run that again";
 
     /// <inheritdoc />
     public override string Name => "backup";
@@ -22,9 +23,14 @@ internal sealed class BackupCheck : StateCheck
         null => [],
     };
 
+    /// <summary>Reports that the latest backup has a gap.</summary>
+    internal static Finding DescribeGap(DateTimeOffset time) =>
+        Finding.Problem(FormattableString.Invariant($"the latest backup, of {time.UtcDateTime:u}, has a gap"), GapRemedy);
+
     /// <inheritdoc />
     protected override IEnumerable<Finding> Look(CheckedDomain domain)
     {
+        if (domain.Status.IncompleteBackup is { } time) return [DescribeGap(time)];
         var spans = domain.Answers.Select(core => core.Report.Retention?.Archive?.SpanSeconds ?? 0);
         return Check(domain.Status.LastBackup, new Votes(domain.Status.Faults).Highest(spans));
     }

@@ -185,6 +185,9 @@ internal sealed class DomainSession : OperationContext, IDisposable
         _key?.Dispose();
     }
 
+    public override Task RecordAsync(string tenant, string kind, string text, DateTimeOffset signedFrom, CancellationToken cancel) =>
+        SavedRevocations.MayRevoke(kind, text) ? new SavedRevocations(this).AddAsync(tenant, text, signedFrom, cancel) : Task.CompletedTask;
+
     protected override string DescribeRestriction(string what) => $"An operator who is restricted to channels cannot read {what}.";
 
     protected override (string Id, Key Key) SignerOf(string kind) => ReadKey();

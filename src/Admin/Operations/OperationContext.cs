@@ -66,8 +66,14 @@ internal abstract class OperationContext
     public async Task DecideAsync(string kind, string text, CancellationToken cancel)
     {
         if (!IsDryRun) ProposeIfRequired(kind, text);
+        var began = TimeProvider.System.GetUtcNow();
         if (await SubmitAsync(kind, text, cancel) is [_, ..] errors) throw Failure.NotDone(errors);
+        await RecordAsync(Tenant, kind, text, began, cancel);
     }
+
+    /// <summary>Records an applied decision, which was not signed before a time, if a restore has to repeat it.</summary>
+    public virtual Task RecordAsync(string tenant, string kind, string text, DateTimeOffset signedFrom, CancellationToken cancel) =>
+        Task.CompletedTask;
 
     /// <summary>Like <see cref="DecideAsync"/>, but never proposes, and returns why the decision is not confirmed.</summary>
     public Task<IReadOnlyList<string>> SubmitAsync(string kind, string text, CancellationToken cancel)

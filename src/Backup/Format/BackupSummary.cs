@@ -44,7 +44,7 @@ internal sealed record BackupSummary(
         Tenants = manifest.Tenants?.Count,
         ColdEvents = Coverage.CountReferred(manifest.Parts) is > 0 and var cold ? cold : null,
         ColdKeys = manifest.ColdStore is not null || manifest.Parts.Any(part => part.Kind is Part.Cold or Part.ColdKey)
-            ? manifest.PartsOf(Part.ColdKey).Count()
+            ? manifest.PartsOf(Part.ColdKey).DistinctBy(part => part.Id).Count()
             : null,
     };
 

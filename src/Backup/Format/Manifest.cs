@@ -46,6 +46,9 @@ internal sealed record Manifest(
     /// <summary>Gets what the run could not fetch, one sentence each.</summary>
     public IReadOnlyList<string> Shortfalls { get; init; } = [];
 
+    /// <summary>Returns whether it can have the evidence key and the cold keys, which are never stored in clear text.</summary>
+    public bool CanHaveSecrets() => Recipients.Count > 0 || Feature.RestoreNotices.IsAt(FeatureLevel);
+
     /// <summary>Returns the parts of one kind, in ascending order.</summary>
     public IEnumerable<Part> PartsOf(string kind) => Parts.Where(part => part.Kind == kind).OrderBy(part => part.First);
 
@@ -160,6 +163,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the ID of the tenant's key that encrypts it; null for a part of the default tenant or the domain.</summary>
     public string? Key { get; init; }
+
+    /// <summary>Gets the administrator whose <see cref="SecretsKey"/> encrypts it; null for none.</summary>
+    public string? Reader { get; init; }
 
     /// <summary>Gets the only channel of its events.</summary>
     public string? Only { get; init; }

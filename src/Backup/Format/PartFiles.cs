@@ -30,6 +30,12 @@ internal sealed class PartFiles(string directory)
     /// <summary>Gets the keys to decrypt with; null if the parts are not encrypted.</summary>
     public IReadOnlyList<Key>? Identities { get; init; }
 
+    /// <summary>Gets the key for secrets, which applies if there are no recipients; null for none.</summary>
+    public SecretsKey? Secrets { get; init; }
+
+    /// <summary>Returns false for a secret that is encrypted for another administrator.</summary>
+    public bool CanDecrypt(Part part) => part.Reader is null || part.Reader == Secrets?.Reader;
+
     /// <summary>Lets it read and write the parts that name these keys.</summary>
     public void AddKeys(IEnumerable<TenantKey> keys)
     {
@@ -51,8 +57,11 @@ internal sealed class PartFiles(string directory)
     public Part Write(Part part, ReadOnlySpan<byte> content)
     {
         if (part.Key is not null) content = PartCipher.Encrypt(KeyOf(part), content);
+        var recipients = Recipients;
+        if (recipients.Count == 0 && part.Kind is Part.Shares or Part.ColdKey)
+            (part, recipients) = (part with { Reader = Secrets!.Reader }, [Secrets.Identity.PublicKey]);
         using var stored = new MemoryStream();
-        using (var encrypted = Recipients.Count == 0 ? null : Age.Encrypt(stored, Recipients))
+        using (var encrypted = recipients.Count == 0 ? null : Age.Encrypt(stored, recipients))
         using (var compressed = IsCompressed(part) ? new ZLibStream(encrypted ?? stored, CompressionLevel.Fastest, leaveOpen: true) : null)
         {
             (compressed ?? encrypted ?? stored).Write(content);
@@ -152,9 +161,10 @@ internal sealed class PartFiles(string directory)
         var bytes = new byte[part.Bytes];
         file!.ReadExactly(bytes);
         if (Convert.ToHexStringLower(SHA256.HashData(bytes)) != part.Sha256) throw new BackupException(Altered(part));
-        if (Identities is null && !IsCompressed(part)) return bytes;
+        var identities = part.Reader is null ? Identities : [Secrets!.Identity];
+        if (identities is null && !IsCompressed(part)) return bytes;
         using var stored = new MemoryStream(bytes);
-        using var decrypted = Identities is null ? null : Age.Decrypt(stored, Identities);
+        using var decrypted = identities is null ? null : Age.Decrypt(stored, identities);
         using var expanded = IsCompressed(part) ? new ZLibStream(decrypted ?? stored, CompressionMode.Decompress) : null;
         using var content = new MemoryStream(bytes.Length);
         (expanded ?? decrypted)!.CopyTo(content);

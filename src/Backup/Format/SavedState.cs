@@ -60,14 +60,6 @@ internal sealed class SavedState : ILedgerStore
     /// <summary>Gets whether too few custodians had shares of that key.</summary>
     public bool IsKeyLost => _state.Custody.IsKeyLost;
 
-    /// <summary>Gets the console's users.</summary>
-    public IReadOnlyList<Person> Users => _state.People.List.People;
-
-    public IReadOnlyList<GroupRole> Groups => _state.Groups.Current.Groups;
-
-    /// <summary>Gets the query tokens.</summary>
-    public IReadOnlyList<QueryToken> Tokens => _state.Get<AgreedTokens>().Current.Tokens;
-
     public FleetState Fleet => _state.Get<AgreedFleet>().Current;
 
     /// <summary>Gets the names of the MQTT clients.</summary>
@@ -78,6 +70,15 @@ internal sealed class SavedState : ILedgerStore
     /// <summary>Returns whether a record could still be read when the state was taken.</summary>
     public bool IsReadable(EvidenceRecord record) =>
         Replicated.Evidence.EvidenceQueries.Describe(_state.Evidence!.Table, record.Id, _state.Custody)?.State != RecordState.Unreadable;
+
+    /// <summary>Returns the states of all tenants, with at least their accounts and fleets. It compiles the tenants' rules.</summary>
+    public IEnumerable<ReplicatedState> ReadTenants()
+    {
+        if (_state.Domain.Tenants.Count == 0) return [_state];
+        var whole = new ReplicatedState(_state.Domain, RuleSet.Empty, new UnstoredFeed(), new(), this);
+        Applications.TryInspect(whole.Applications, _applications.Span, [.. whole.Applications]);
+        return whole.AllTenants;
+    }
 
     /// <summary>Returns the state with which a group of cores begins. For a group of the same size, these are the attested bytes.</summary>
     public ReadOnlyMemory<byte> For(Quorums quorums)

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace Massif.Backup;
 
-/// <summary>A <see cref="Recovery"/> that also repeats the erasures, holds and retirements that its state lacks.</summary>
+/// <summary>A <see cref="Recovery"/> that also repeats the erasures, holds and revocations that its state lacks.</summary>
 /// <remarks>They stay due, also across further recoveries, until the same command finds cores that can decide.</remarks>
 /// <param name="session">The domain.</param>
 internal sealed class DomainRecovery(DomainSession session)
@@ -28,7 +28,7 @@ internal sealed class DomainRecovery(DomainSession session)
                 return new();
             }
 
-            session.Say($"The erasures and holds in {_pending.FilePath} remain due, because too few cores can vote.");
+            session.Say($"The decisions in {_pending.FilePath} remain due, because too few cores can vote.");
         }
 
         var result = await Recovery.RunAsync(session, options with { OnState = bytes => NoteLater(earlier, bytes) }, cancel);
@@ -47,7 +47,7 @@ internal sealed class DomainRecovery(DomainSession session)
         if (await FindBegunAsync(cancel) is not [_, ..] begun) return;
         var due = begun.SelectMany(one => one.Later);
         if (hasNewCores) throw Failure.NotDone([.. due, Again]);
-        session.StopIfDryRun("repeat the later erasures and holds");
+        session.StopIfDryRun("repeat the later erasures, holds and revocations");
         try
         {
             var later = new LaterDecisions(session, [.. begun.Select(one => one.State)]);
@@ -60,7 +60,7 @@ internal sealed class DomainRecovery(DomainSession session)
         }
 
         _pending.Write([]);
-        session.Show("The later erasures and holds are in effect again.");
+        session.Show("The later erasures, holds and revocations are in effect again.");
     }
 
     private async Task<List<PendingRecovery>> FindBegunAsync(CancellationToken cancel)
@@ -77,12 +77,15 @@ internal sealed class DomainRecovery(DomainSession session)
 
     private void NoteLater(List<PendingRecovery> earlier, ReadOnlyMemory<byte> bytes)
     {
+        var rest = bytes.Span;
+        var time = Part.TimeOf(AgreedOrder.Read(session.Domain.Quorums, ref rest).Time);
+        foreach (var line in ReinstatedAccess.DescribeUnknown(session.Domain, time)) session.Say(line);
         if (!session.Domain.Has(Feature.Erasure)) return;
         try
         {
-            if (FindLater(bytes) is not { Later.Count: > 0 } pending) return;
+            if (FindLater(bytes, time) is not { Later.Count: > 0 } pending) return;
             foreach (var line in pending.Later) session.Say(line);
-            session.Say("Later erasures and holds are repeated only if this domain directory has recorded them.");
+            session.Say("Later erasures, holds and revocations are repeated only if this domain directory has recorded them.");
             if (!session.IsDryRun) _pending.Write([.. earlier, pending]);
         }
         catch (IOException failure)
@@ -91,20 +94,13 @@ internal sealed class DomainRecovery(DomainSession session)
         }
     }
 
-    private PendingRecovery? FindLater(ReadOnlyMemory<byte> bytes)
+    private PendingRecovery? FindLater(ReadOnlyMemory<byte> bytes, DateTimeOffset time)
     {
-        var (savedErasures, savedHolds) = (new SavedErasures(session.Home), new SavedHolds(session));
-        var retirements = new SavedRetirements(session).Read();
-        if (savedErasures.Read(DateTimeOffset.UnixEpoch) is [] && savedHolds.Read(DateTimeOffset.UnixEpoch) is [] && retirements is [])
-            return null;
-
-        var rest = bytes.Span;
-        var order = AgreedOrder.Read(session.Domain.Quorums, ref rest);
-        var time = DateTimeOffset.UnixEpoch.AddTicks(order.Time / TimeSpan.NanosecondsPerTick);
-        var notes = savedErasures.Read(time);
-        var holds = savedHolds.Read(time).FindAll(saved => saved.Hold.Time > time);
-        retirements = retirements.FindAll(saved => saved.Agent.Time > time);
-        if (notes.Count + holds.Count + retirements.Count == 0) return null;
+        var notes = new SavedErasures(session.Home).Read(time);
+        var holds = new SavedHolds(session).Read(time).FindAll(saved => saved.Hold.Time > time);
+        var retirements = new SavedRetirements(session).Read().FindAll(saved => saved.Agent.Time > time);
+        var revocations = DescribeRevocations(time.AddTicks(1));
+        if (notes.Count + holds.Count + retirements.Count + revocations.Count == 0) return null;
 
         var point = new SavedState(session.Domain, bytes).Point;
         var erasures = notes.Where(note => note.Origin != point.Origin || note.Leaf >= point.LedgerSize)
@@ -113,6 +109,14 @@ internal sealed class DomainRecovery(DomainSession session)
         var missing = holds.Select(saved => $"The state lacks the hold {saved.Hold.Name} of {saved.Tenant}.");
         var agents = retirements.Select(saved => $"The state may lack the retirement of the agent {saved.Agent.Name} of {saved.Tenant}.");
         var state = new ResumedState(point, time, (ulong)point.Position);
-        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing, .. agents]);
+        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing, .. agents, .. revocations]);
+    }
+
+    private List<string> DescribeRevocations(DateTimeOffset since)
+    {
+        var saved = new SavedRevocations(session);
+        var lines = saved.Read(since).Select(tenant =>
+            $"The state lacks changes to the access of {string.Join(", ", tenant.Select(one => one.Name).Distinct())} in {tenant.Key}.");
+        return [.. saved.ReadTopics(since) is null ? lines : lines.Append("The state lacks changes to the access of MQTT clients.")];
     }
 }

@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Provisioning;
@@ -140,7 +139,14 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var notes = backup.Manifest.Attestation.ToNotes().ToList();
             if (newer.Objects.Count > 0 || newer.Tenants is not null)
                 notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
-            var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
+            var operators = LaterOperators.Find(present, [newer.Newest, .. options.Descriptions], id);
+            var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes, operators);
+            if (operators is not null && DomainChange.Errors(present, next) is [var error, ..])
+            {
+                session.Say($"WARNING: the later changes of operators cannot be repeated ({error}). Repeat them after the restore.");
+                next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
+            }
+
             if (!options.Force) await RequireRetentionAsync(next, made, newer.LaterArchive ?? present.Archive, cancel);
             ListKeys(next);
             foreach (var line in erasures.Lines) session.Show(line);
@@ -197,22 +203,11 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
 
     private void ListKeys(DomainDescription next)
     {
-        var kept = next.Members.Where(node => node.Since < next.Epoch).ToList();
-        IEnumerable<string> keys =
-        [
-            .. next.Operators.Select(one => $"operator {one.Id} ({YamlMap.Word(one.Role)}): {KeyFingerprint.Of(one)}"),
-            .. kept.Select(node => $"{YamlMap.Word(node.Role)} {node.Id}{(node.Warden is null ? "" : " and its warden")}: "
-                + $"{KeyFingerprint.Of(node)}"),
-            .. backup.State.Users.Select(user => $"user {user.Name} ({YamlMap.Word(user.Role)})"),
-            .. backup.State.Groups.Select(group => $"group {group.Name} ({YamlMap.Word(group.Role)})"),
-            .. backup.State.Tokens.Select(token => $"query token {token.Name}"),
-            .. backup.State.Fleet.Roster.Invitations.Where(token => token.Uses > 0).Select(token => $"agent token {token.Id()}"),
-            .. backup.State.Fleet.Roster.Agents.Select(agent => $"agent {agent.Name}"),
-            .. backup.State.Fleet.InForce().Select(one => $"central configuration {one.Target}, revision {one.Revision}"),
-            .. backup.State.MqttClients.Select(name => $"MQTT client {name}"),
-        ];
         session.Show($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");
-        session.Show("The restore reinstates these keys and accounts. Remove any that were revoked after the backup:");
-        foreach (var line in keys) session.Show($"  {line}");
+        foreach (var gap in backup.Manifest.Gaps()) session.Say($"WARNING: {gap}");
+        session.Show("The restore reinstates these keys and accounts. It repeats the later revocations that this directory has recorded. "
+            + "Repeat any others, such as those made in a console:");
+        foreach (var line in ReinstatedAccess.List(next, backup.State)) session.Show($"  {line}");
+        foreach (var line in ReinstatedAccess.DescribeUnknown(next, backup.Manifest.Attestation.Time)) session.Show(line);
     }
 }

@@ -45,7 +45,18 @@ internal sealed class EventExport
         string tenant, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
     {
         var manifest = _manifest.Of(tenant) ?? throw new BackupException($"the backup has no tenant {tenant}");
-        foreach (var part in manifest.PartsOf(Part.Events))
+        ReadEach(tenant, question, archive => archive.Export(question, write, cancel));
+        var copies = new CopiedRanges(manifest.Parts);
+        var refersToCold = Coverage.CountReferred(manifest.Parts) > 0 || !manifest.PartsOf(Part.Expired).All(copies.Has);
+        return ([.. Coverage.DescribeGaps(manifest)], refersToCold);
+    }
+
+    /// <summary>Passes on each part that has events of a tenant at the positions of a question, as an archive.</summary>
+    /// <exception cref="IOException">The backup is damaged, or the identity does not fit.</exception>
+    public void ReadEach(string tenant, SearchQuestion question, Action<ArchiveView> read)
+    {
+        var parts = _manifest.Of(tenant)?.PartsOf(Part.Events) ?? [];
+        foreach (var part in parts.Where(part => (ulong)part.Last >= question.First && (ulong)part.First <= question.Last))
         {
             var span = part.ToSpan();
             var copy = ArchiveCopy.Read(_files.Read(part), span) ?? throw new BackupException($"the part {part.Sha256} is malformed");
@@ -53,21 +64,17 @@ internal sealed class EventExport
             var scratch = Directory.CreateTempSubdirectory("massif-export-"); // Only its owner can enter it.
             try
             {
-                var isColumnar = Feature.ColumnarArchive.IsAt(manifest.FeatureLevel);
+                var isColumnar = Feature.ColumnarArchive.IsAt(_manifest.FeatureLevel);
                 using var archive = new EventArchive(new(scratch.FullName, Days) { IsColumnar = isColumnar });
                 archive.SkipTo(span.First);
                 foreach (var batch in copy.Batches) archive.Add(batch);
                 archive.Commit(span.Last + 1);
-                archive.View.Export(question, write, cancel);
+                read(archive.View);
             }
             finally
             {
                 scratch.Delete(recursive: true);
             }
         }
-
-        var copies = new CopiedRanges(manifest.Parts);
-        var refersToCold = Coverage.CountReferred(manifest.Parts) > 0 || !manifest.PartsOf(Part.Expired).All(copies.Has);
-        return ([.. Coverage.DescribeGaps(manifest)], refersToCold);
     }
 }

@@ -11,7 +11,7 @@ namespace Massif.Backup;
 /// <param name="Redactions">How far its ledger has been searched for redactions; null for not at all.</param>
 internal sealed record ResumedState(BackupPoint Point, DateTimeOffset Time, ulong LastPosition, RedactionMark? Redactions = null);
 
-/// <summary>Repeats the holds, erasures and retirements that a domain had after the state with which it has begun again.</summary>
+/// <summary>Repeats the revocations, holds and erasures that a domain had after the state with which it has begun again.</summary>
 /// <remarks>Holds come first, so that nothing expires. Only one that would refuse an earlier erasure comes after that.</remarks>
 /// <param name="session">The domain, whose directory has recorded them.</param>
 /// <param name="states">The state, after those of earlier recoveries whose decisions are still due.</param>
@@ -19,19 +19,35 @@ internal sealed class LaterDecisions(DomainSession session, IReadOnlyList<Resume
 {
     private readonly ErasureReplay _erasures = new(session, states);
     private readonly HoldReplay _holds = new(session, states.Min(state => state.Time));
+    private readonly RevocationReplay _revocations = new(session, states.Min(state => state.Time));
     private readonly RetirementReplay _retirements = new(session, states.Min(state => state.Time));
 
     /// <summary>Gets whether <see cref="FinishAsync"/> has added holds, which may keep more events.</summary>
     public bool HasLateHolds { get; private set; }
 
-    /// <summary>Finds the erasures that are due, adds the holds that cover none of their events, and retires agents.</summary>
-    /// <exception cref="OperationException">A hold or a retirement is not in effect.</exception>
+    /// <summary>Takes access away again, finds the erasures that are due, and adds the holds that cover none of their events.</summary>
+    /// <exception cref="OperationException">A hold or a revocation is not in effect.</exception>
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
     public async Task BeginAsync(CancellationToken cancel)
     {
+        // A revocation that waits for approvals must not delay a hold, nor the reverse.
+        List<string> errors = [.. await _revocations.RunAsync(cancel)];
+        await TryAsync(() => _retirements.RunAsync(cancel));
         await _erasures.FindDueAsync(cancel);
-        await _holds.RunAsync(saved => !_erasures.IsCoveredBy(saved), cancel);
-        await _retirements.RunAsync(cancel);
+        await TryAsync(() => _holds.RunAsync(saved => !_erasures.IsCoveredBy(saved), cancel));
+        if (errors.Count > 0) throw Failure.NotDone(errors);
+
+        async Task TryAsync(Func<Task> repeat)
+        {
+            try
+            {
+                await repeat();
+            }
+            catch (OperationException failure)
+            {
+                errors.AddRange(failure.LinesWithProposal);
+            }
+        }
     }
 
     /// <inheritdoc cref="ErasureReplay.WithholdAsync"/>

@@ -33,6 +33,10 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
     [JsonIgnore]
     public ColdTimeline? Timeline { get; init; }
 
+    /// <summary>Gets the store's newest description; null for none. It is not stored.</summary>
+    [JsonIgnore]
+    public DomainDescription? Newest { get; init; }
+
     /// <summary>Looks in the store.</summary>
     /// <exception cref="BackupException">The store cannot be listed.</exception>
     public static async Task<NewerHistory> FindAsync(
@@ -77,6 +81,7 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
             [.. leftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")])
         {
             Timeline = timeline,
+            Newest = later.Newest,
             Tenants = adopted.Count == 0 ? null : adopted,
             LaterArchive = later.Newest?.Epoch > session.Domain.Epoch ? later.Newest.Archive : null,
         };

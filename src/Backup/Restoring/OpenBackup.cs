@@ -22,10 +22,13 @@ internal sealed class OpenBackup
     /// <param name="known">The newest description that the administrator has.</param>
     /// <param name="skipsDamaged">Whether damaged events, bodies and records count as gaps. Otherwise they are errors.</param>
     /// <param name="places">Where the keys of its tenants are.</param>
+    /// <param name="secrets">The administrator's key for a backup without recipients; null for none.</param>
     /// <exception cref="IOException">It cannot be restored.</exception>
-    public OpenBackup(string directory, string? identityFile, DomainDescription known, bool skipsDamaged, TenantKeyPlaces places)
+    public OpenBackup(
+        string directory, string? identityFile, DomainDescription known, bool skipsDamaged, TenantKeyPlaces places,
+        SecretsKey? secrets = null)
     {
-        (var signed, _files) = Read(directory, identityFile);
+        (var signed, _files) = Read(directory, identityFile, secrets);
         Manifest = signed.Content;
         if (Manifest.Point.Epoch > known.Epoch && Manifest.Domain == known.Name) Later = Follow(known, DescriptionsFrom(known.Epoch));
         var current = Later is [.., var newest] ? newest.Domain : known;
@@ -47,9 +50,13 @@ internal sealed class OpenBackup
             .Where(one => one.Error is not null)];
         RequireTolerable(damaged, skipsDamaged);
         var skipped = damaged.Select(one => one.Part).ToHashSet();
-        Manifest = Manifest.Where(part => !skipped.Contains(part)) with
+        // Release 0.4.0 did not count the evidence that it left out as a gap.
+        var missing = Manifest.CanHaveSecrets()
+            ? MissingSecrets.DescribeUnreadable(Manifest, _files, current)
+            : MissingSecrets.DescribeEvidence(State);
+        Manifest = Manifest.Where(part => !skipped.Contains(part) && _files.CanDecrypt(part)) with
         {
-            Shortfalls = [.. Manifest.Shortfalls, .. damaged.Select(one => one.Error + ".")],
+            Shortfalls = [.. Manifest.Shortfalls.Union(missing), .. damaged.Select(one => one.Error + ".")],
         };
         UpperTiles = CheckLedger();
     }
@@ -75,14 +82,14 @@ internal sealed class OpenBackup
     /// <summary>Gets the full tiles above level 0, from the top down.</summary>
     public IReadOnlyList<(Tile Tile, byte[] Bytes)> UpperTiles { get; }
 
-    /// <summary>Gets the keys of the cold tier. Only an encrypted backup has them, and none of release 0.3.0.</summary>
+    /// <summary>Gets the keys of the cold tier. No backup of release 0.3.0 has them.</summary>
     public IReadOnlyList<byte[]> ColdKeys => field ??= [.. Manifest.PartsOf(Part.ColdKey).Select(part => Read(part).ToArray())];
 
     /// <summary>Reads the manifest of a backup without checking who signed it, and returns it with the files.</summary>
     /// <exception cref="IOException">There is none, or the identity does not fit.</exception>
-    public static (SignedManifest Manifest, PartFiles Files) Read(string directory, string? identityFile)
+    public static (SignedManifest Manifest, PartFiles Files) Read(string directory, string? identityFile, SecretsKey? secrets = null)
     {
-        var plain = new PartFiles(directory);
+        var plain = new PartFiles(directory) { Secrets = secrets };
         var signed = SignedManifest.Read(plain.ManifestPath) ?? throw new BackupException(
             !Directory.Exists(directory) ? "the directory does not exist"
             : File.Exists(plain.ProgressPath) ? "its first run did not finish"

@@ -3,11 +3,11 @@ using Massif.Storage;
 
 namespace Massif.Backup;
 
-/// <summary>A recovery whose state lacks erasures or holds.</summary>
+/// <summary>A recovery whose state lacks erasures, holds or revocations.</summary>
 /// <param name="Epoch">The epoch that it ends.</param>
 /// <param name="Hash">The hash of the state with which the next one begins.</param>
 /// <param name="State">That state.</param>
-/// <param name="Later">A sentence for each erasure and hold that it lacks.</param>
+/// <param name="Later">A sentence for each of those that it lacks.</param>
 /// <param name="HasBegun">Whether the next epoch was seen. After another disaster, the cores cannot confirm that.</param>
 internal sealed record PendingRecovery(
     uint Epoch, string Hash, ResumedState State, IReadOnlyList<string> Later, bool HasBegun = false);

@@ -46,7 +46,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public bool IsColdStoreLocked { get; set; } = start.IsColdStoreLocked;
 
-    public bool IsEncrypted => start.Recipients.Count > 0;
+    /// <inheritdoc cref="Manifest.CanHaveSecrets"/>
+    public bool CanHaveSecrets => start.CanHaveSecrets();
 
     /// <summary>Gets whether the cores lacked a seal when it was to be copied, because it had expired or was lost.</summary>
     public bool HasSkippedSeals => PartsOf(Part.Seals).Any(part => part.Count != 0);
@@ -73,6 +74,9 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     private TenantParts Saved => new(Tenant.Name, _parts, FirstPosition, StartsAtGap);
 
     public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
+
+    /// <summary>Returns the secrets of a kind, except those that are encrypted for another administrator.</summary>
+    public IEnumerable<Part> SecretsOf(string kind) => PartsOf(kind).Where(files.CanDecrypt);
 
     /// <summary>Returns the IDs of the keys that the saved events of a tenant need.</summary>
     public IEnumerable<string> ListKeysOf(string tenant) => _tenants.GetValueOrDefault(tenant)?.ListKeys() ?? [];
@@ -114,10 +118,10 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         if (TimeProvider.System.GetElapsedTime(whole._saved) >= ProgressInterval) whole.SaveProgress();
     }
 
-    /// <summary>Returns the content of a part; null if it is encrypted or damaged.</summary>
+    /// <summary>Returns the content of a part; null if it is damaged, or its key is missing.</summary>
     public ReadOnlyMemory<byte>? TryRead(Part part)
     {
-        if (IsEncrypted || (part.Key is { } id && !files.HasKey(id))) return null;
+        if ((start.Recipients.Count > 0 && files.Identities is null) || (part.Key is { } id && !files.HasKey(id))) return null;
         if (files.Check(part, readsContent: true) is not null) return null;
         return files.Read(part);
     }

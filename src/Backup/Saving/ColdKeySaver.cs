@@ -3,23 +3,21 @@ using Massif.Domain;
 
 namespace Massif.Backup;
 
-/// <summary>Adds the keys of the cold tier to an encrypted backup, and says which are left out.</summary>
+/// <summary>Adds the keys of the cold tier to a backup. One that is left out is a gap.</summary>
 /// <remarks>Each key is a part that stays for good, because a run cannot read what earlier runs have encrypted.</remarks>
 /// <param name="run">The backup.</param>
 /// <param name="domain">The domain.</param>
-/// <param name="warn">Reports a line to the user.</param>
-internal sealed class ColdKeySaver(BackupRun run, DomainDescription domain, Action<string> warn)
+internal sealed class ColdKeySaver(BackupRun run, DomainDescription domain)
 {
     /// <summary>Saves the keys.</summary>
     /// <param name="cores">What each core has returned, which is not trusted.</param>
     /// <param name="listed">The IDs of the keys of all listed objects.</param>
-    /// <param name="referred">Those of the objects whose events are not copied.</param>
-    public void Save(IReadOnlyList<CoreColdKeys> cores, IReadOnlySet<string> listed, IReadOnlySet<string> referred)
+    public void Save(IReadOnlyList<CoreColdKeys> cores, IReadOnlySet<string> listed)
     {
         // A faulty core must not fill the backup with keys of its own.
         var agreed = new Votes(domain.Quorums.Faults).Items(cores.Select(core => core.Keys.Select(ColdKeys.FingerprintOf)))
             .Concat(domain.Archive?.Cold?.AllKeys() ?? []).ToHashSet();
-        var saved = run.PartsOf(Part.ColdKey).Select(part => part.Id!).ToHashSet();
+        var saved = run.SecretsOf(Part.ColdKey).Select(part => part.Id!).ToHashSet();
         foreach (var key in cores.SelectMany(core => core.Keys))
         {
             var fingerprint = ColdKeys.FingerprintOf(key);
@@ -30,14 +28,12 @@ internal sealed class ColdKeySaver(BackupRun run, DomainDescription domain, Acti
         // A restored core without a key file encrypts with the first key that it is given, which must not be a retired one.
         var firstKeys = cores.Select(core => core.Keys.Take(1).Select(ColdKeys.FingerprintOf));
         var current = new Votes(domain.Quorums.Faults).Items(firstKeys).FirstOrDefault();
-        if (run.PartsOf(Part.ColdKey).FirstOrDefault(part => part.Id == current) is { } newest) run.MoveToFront(newest);
+        if (run.SecretsOf(Part.ColdKey).FirstOrDefault(part => part.Id == current) is { } newest) run.MoveToFront(newest);
 
         var missing = listed.Union(agreed.Select(ColdKeys.IdOf)).Except(saved.Select(ColdKeys.IdOf)).Order(StringComparer.Ordinal).ToList();
         if (missing.Count == 0 && saved.Count > 0) return;
         var errors = cores.Where(core => core.Error is not null).Select(core => $"{core.Core}: {core.Error}")
             .DefaultIfEmpty("no core has it");
-        var sentence = $"The backup lacks the cold key{string.Concat(missing.Select(id => $" {id}"))} ({string.Join("; ", errors)}).";
-        if (missing.Exists(referred.Contains)) run.AddShortfall(sentence);
-        else warn($"WARNING: {sentence} Keep a copy of it elsewhere.");
+        run.AddShortfall($"The backup lacks the cold key{string.Concat(missing.Select(id => $" {id}"))} ({string.Join("; ", errors)}).");
     }
 }

@@ -12,8 +12,7 @@ namespace Massif.Backup;
 /// <param name="client">The connections to the cores.</param>
 /// <param name="domain">The domain.</param>
 /// <param name="options">The user's choices.</param>
-/// <param name="warn">Reports a line to the user.</param>
-internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescription domain, BackupOptions options, Action<string> warn)
+internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescription domain, BackupOptions options)
 {
     // After so many intact objects in a row, the store is down, and each further one would only wait for its timeouts.
     private const int MaxFailedCopies = 3;
@@ -21,7 +20,6 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
     private readonly ColdPeers _cores = new(client, domain);
     private readonly List<ColdObject> _lost = [];
     private readonly HashSet<string> _listedKeys = [];
-    private readonly HashSet<string> _referredKeys = [];
     private long _referredEvents;
     private int _failedCopies;
     private ColdReferences? _references;
@@ -54,7 +52,7 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
         // A comparison that fails once must not make a backup of a locked store copy the whole history.
         if (confirmation.IsConfirmed) run.IsColdStoreLocked = confirmation.IsLocked;
         var copiesAll = options.ColdEvents == ColdEvents.Copy || (options.ColdEvents == ColdEvents.Auto && !run.IsColdStoreLocked);
-        var keys = run.IsEncrypted || options.Verifies ? await new ColdKeyClient(client).GetAsync(cancel) : [];
+        var keys = run.CanHaveSecrets || options.Verifies ? await new ColdKeyClient(client).GetAsync(cancel) : [];
         run.ColdStore = await FindStoreAsync(cancel) ?? run.ColdStore;
         if (options.Verifies)
         {
@@ -74,8 +72,8 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
         }
 
         ReportShortfalls(confirmation, copiesAll);
-        if (run.IsEncrypted) new ColdKeySaver(run, domain, warn).Save(keys, _listedKeys, _referredKeys);
-        else warn("WARNING: the backup is not encrypted, so the keys of the cold tier are left out. Keep a copy of them elsewhere.");
+        if (run.CanHaveSecrets) new ColdKeySaver(run, domain).Save(keys, _listedKeys);
+        else run.AddShortfall(MissingSecrets.ColdKeys);
     }
 
     private async Task<string?> FindStoreAsync(CancellationToken cancel)
@@ -115,9 +113,7 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
         foreach (var entry in objects.Where(entry => !entry.IsDamaged))
         {
             _listedKeys.Add(ColdKeys.IdOf(entry.Name));
-            if (copies.Has(entry)) continue;
-            _referredKeys.Add(ColdKeys.IdOf(entry.Name));
-            _referredEvents += entry.Events;
+            if (!copies.Has(entry)) _referredEvents += entry.Events;
         }
 
         lists.Add(objects, copies); // With the lost ones, because after a restore a gap would hide all history before it.

@@ -33,6 +33,9 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
 
     /// <summary>Gets keys for that, besides those of the cores.</summary>
     public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
+
+    /// <summary>Gets the keys with which it can rewrite encrypted parts that the cores no longer have; null for none.</summary>
+    public IReadOnlyList<Key>? Identities { get; init; }
 }
 
 /// <summary>Creates or extends the backup of a running domain.</summary>
@@ -57,7 +60,13 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         if (committed is null && progress is null && files.HasParts())
             throw new BackupException($"{files.ManifestPath} is missing, so the other files cannot be used; use a new directory");
         var recipients = ChooseRecipients(committed ?? progress);
-        files = new(options.Directory) { Recipients = [.. recipients.Select(Age.ParseRecipient)] };
+        using var secrets = new SecretsKey(admin, session.Domain.Name);
+        files = new(options.Directory)
+        {
+            Recipients = [.. recipients.Select(Age.ParseRecipient)],
+            Identities = options.Identities,
+            Secrets = secrets,
+        };
 
         var began = TimeProvider.System.GetTimestamp();
         var attested = await StateFetcher.FetchAsync(session, cancel);
@@ -104,7 +113,8 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             throw;
         }
 
-        if (summary.Complete) await ReportCompletionAsync(client, TimeProvider.System.GetElapsedTime(began), cancel);
+        if (summary.Complete || domain.Has(Feature.RestoreNotices)) // Older cores would take any report for a complete backup.
+            await ReportAsync(client, TimeProvider.System.GetElapsedTime(began), summary.Gaps.Count, cancel);
         return summary;
 
         async Task<bool> ContinuesAsync(Manifest manifest) => manifest.Point.LedgerSize <= state.Point.LedgerSize
@@ -135,25 +145,23 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         BackupRun run, SavedState state, VotingClient client, LedgerReader ledger, ILookup<string, TenantKey> keys,
         CancellationToken cancel)
     {
-        var isEncrypted = run.IsEncrypted;
         var evidence = new EvidenceSaver(run, state, new(client), session.Domain, session.Say);
-        if (isEncrypted) await evidence.SaveSharesAsync(admin, cancel); // First, because the custodians keep only the current sharing.
+        if (run.CanHaveSecrets) await evidence.SaveSharesAsync(admin, cancel); // First: the custodians keep only the current sharing.
         var saver = new LedgerSaver(run, ledger, client, session.Domain);
         await saver.SaveChainAsync(cancel);
         await saver.SaveAsync(cancel);
         if (session.Domain.Has(Feature.Erasure)) await run.ReadRedactionsAsync(ledger, cancel);
         await SavedErasures.TryAddAsync(session, ledger, run.Redacted, cancel);
+        await new SavedRevocations(session).TryAddAllAsync(client, cancel);
         await SaveEventsAsync(run, client, ledger, keys, cancel);
         await new LedgerSaver(run, ledger, client, session.Domain).Seals.RetryAsync(cancel); // With no response from before the events.
-        if (isEncrypted)
+        if (run.CanHaveSecrets)
         {
             await evidence.SaveRecordsAsync(cancel);
             return;
         }
 
-        var records = BackupSummary.Count(state.Records.Count, "record", "records");
-        session.Say($"WARNING: the backup is not encrypted, so kept evidence ({records}) and its key are left out. "
-            + "To include them, use a new directory with --recipient.");
+        foreach (var gap in MissingSecrets.DescribeEvidence(state)) run.AddShortfall(gap);
     }
 
     private async Task SaveEventsAsync(
@@ -182,9 +190,9 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         return ReplacementRule.Assume("", cores, session.Domain.Quorums.OneCorrect).Keeps is { } keeps ? keeps with { Cold = null } : null;
     }
 
-    private async Task ReportCompletionAsync(VotingClient client, TimeSpan age, CancellationToken cancel)
+    private async Task ReportAsync(VotingClient client, TimeSpan age, int gaps, CancellationToken cancel)
     {
-        var path = BackupApi.Completed.PathFor(new((long)age.TotalSeconds));
+        var path = BackupApi.Completed.PathFor(new((long)age.TotalSeconds, gaps > 0 ? gaps : null));
         var cores = new BackupClient(client);
         var responses = await Task.WhenAll(session.Domain.Replicas.Select(core => cores.PostAsync(core.Id, path, default, cancel)));
         var failed = Array.FindAll(responses, response => response.Bytes is null);

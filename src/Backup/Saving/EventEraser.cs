@@ -36,7 +36,7 @@ internal sealed class EventEraser(BackupRun run, ErasedSet erased, Func<ArchiveS
         if (kept.Count == 0) return;
         var positions = Invariant($"{kept.Min(part => part.First)} to {kept.Max(part => part.Last)}");
         run.AddShortfall($"Erased events at positions {positions} are still in the backup, because the cores lack the others "
-            + "of their files. A restore leaves them out. To remove the files, use --keep-days or a new directory.");
+            + "of their files. A restore leaves them out. To remove them, repeat massif erase with --backup and --identity.");
     }
 
     private void RemoveReplacementsOf(Part old) => run.Remove(part => !ReferenceEquals(part, old)

@@ -43,7 +43,7 @@ internal sealed class EventSaver(
             {
                 var writeOffs = await ReadWriteOffsAsync(cancel);
                 await Task.Run(() => SkipWrittenOff(writeOffs, ChannelsIn(ranges), Copy), cancel);
-                var cold = new ColdSaver(run, client, domain, options, warn) { Copy = Copy, WriteOffs = writeOffs };
+                var cold = new ColdSaver(run, client, domain, options) { Copy = Copy, WriteOffs = writeOffs };
                 if (run.Tenant.IsDefault) await cold.SaveAsync(channel => Offered(ranges, channel), cancel);
             }
 

@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace Massif.Backup;
 
-/// <summary>Copies the ciphertexts of kept records, and the shares of their key. Only for an encrypted backup.</summary>
+/// <summary>Copies the ciphertexts of kept records, and the shares of their key.</summary>
 internal sealed class EvidenceSaver(BackupRun run, SavedState state, BackupClient cores, DomainDescription domain, Action<string> warn)
 {
     /// <summary>Copies the records that the backup lacks, and removes those that were released.</summary>
@@ -42,7 +42,7 @@ internal sealed class EvidenceSaver(BackupRun run, SavedState state, BackupClien
     public async Task SaveSharesAsync(Key admin, CancellationToken cancel)
     {
         if (state.Key is not { } key) return;
-        var saved = run.PartsOf(Part.Shares).FirstOrDefault(part => part.Id == SavedShares.IdOf(key))?.Count ?? 0;
+        var saved = run.SecretsOf(Part.Shares).FirstOrDefault(part => part.Id == SavedShares.IdOf(key))?.Count ?? 0;
         if (saved >= key.Round.Custodians.Count - key.Round.Faults) return;
         using var reader = Key.Create(KeyAgreementAlgorithm.X25519);
         var responses = await Task.WhenAll(domain.Replicas.Select(async core =>

@@ -36,7 +36,8 @@ internal static class DomainBackupCommands
         var command = new Command(
             "backup",
             "Back up the replicated state, the events, the ledger and kept evidence of a running domain. A later run copies only what " +
-            "is new. Kept evidence and the cold keys are included only with --recipient. This requires the role admin.\n\n" +
+            "is new. Without --recipient, only the evidence key and the cold keys are encrypted, for this administrator's key. " +
+            "This requires the role admin.\n\n" +
             "Exit status:\n0: The backup is complete.\n1: It has a gap, or the run failed and left the previous backup as it was.\n" +
             "2: Invalid arguments or configuration.")
         {
@@ -147,7 +148,8 @@ internal static class DomainBackupCommands
                 LostKeys = parse.GetValue(lostKeys) ?? [],
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
-            var summary = await VerifyAsync(session, Open(session, options), options, cancel);
+            using var secrets = FindSecretsKey(session);
+            var summary = await VerifyAsync(session, Open(session, options, secrets), options, cancel);
             var verdict = summary.Complete ? $"Verified {options.Directory}" : $"{options.Directory} is incomplete";
             return Print(parse, session, summary, parse.GetValue(json), $"{verdict}. It has {summary.Contents()}.");
         });
@@ -171,10 +173,14 @@ internal static class DomainBackupCommands
         HelpName = "DIR",
     };
 
+    /// <summary>Returns the path of a backup in the form from which the place of its tenants' keys is derived.</summary>
+    public static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+
     /// <summary>Begins or continues a restore. Returns the exit code.</summary>
     public static async Task<int> RestoreAsync(DomainSession session, RestoreOptions options, CancellationToken cancel)
     {
-        var backup = Open(session, options);
+        using var secrets = FindSecretsKey(session);
+        var backup = Open(session, options, secrets);
         await session.CatchUpAsync(cancel);
         return await GuardAsync("The restore failed", async () =>
         {
@@ -192,15 +198,22 @@ internal static class DomainBackupCommands
         var references = new ColdReferences(store, [.. options.StoreKeys, .. backup.ColdKeys]);
         var errors = await references.VerifyAsync(backup.Manifest, backup.ReadColdObjects(), cancel);
         var summary = BackupSummary.Of(backup.Manifest);
-        return summary with { Gaps = [.. summary.Gaps, .. errors] };
+        string[] keys = summary.ColdKeys is not null && !backup.Manifest.CanHaveSecrets() ? [MissingSecrets.ColdKeys] : [];
+        return summary with { Gaps = [.. summary.Gaps.Union(keys), .. errors] };
     }
 
-    private static OpenBackup Open(DomainSession session, RestoreOptions options)
+    private static SecretsKey? FindSecretsKey(DomainSession session)
+    {
+        using var admin = session.FindKey();
+        return admin is null ? null : new(admin, session.Domain.Name);
+    }
+
+    private static OpenBackup Open(DomainSession session, RestoreOptions options, SecretsKey? secrets)
     {
         try
         {
             var places = options.FindKeyPlaces(session);
-            var backup = new OpenBackup(options.Directory, options.Identity, session.Domain, options.SkipsDamaged, places);
+            var backup = new OpenBackup(options.Directory, options.Identity, session.Domain, options.SkipsDamaged, places, secrets);
             foreach (var line in backup.DescribeTenants()) session.Say(line);
             return backup;
         }
@@ -240,6 +253,4 @@ internal static class DomainBackupCommands
 
     private static bool IsDays(string text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var days) && days is > 0 and <= MaxKeepDays;
-
-    private static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 }

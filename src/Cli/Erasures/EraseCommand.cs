@@ -34,6 +34,8 @@ internal static class EraseCommand
             where, reason, yes, json, new TenantOption(), ErasureStatusCommand.Create(),
         };
         TimeRange.AddTo(command, "events");
+        var backup = new BackupErasureOptions();
+        backup.AddTo(command);
         command.Bind(async (parse, session, cancel) =>
         {
             var query = QueryArgument.Read(parse.GetValue(where), Advice, parse, zone: null);
@@ -47,16 +49,22 @@ internal static class EraseCommand
             var range = TimeRange.Of(parse);
             await AwaitEarlierAsync(session, cancel);
             var plan = await ErasurePlan.SearchAsync(session, query, (range.Since, range.Until), session.Say, cancel);
+            (plan.Events, var finishBackup) = await backup.SearchAsync(parse, session, query, plan.Events, cancel);
             await plan.CompleteAsync(cancel);
             await ErasurePreview.ShowAsync(session, plan, cancel);
-            if (plan.IsEmpty) return await FinishAsync(parse, session, plan, [], parse.GetValue(json), cancel);
+            if (plan.IsEmpty) return await ConcludeAsync([]);
             session.Confirm(parse.GetValue(yes));
             if (!parse.GetValue(yes)) await plan.FindRecordsAsync(cancel);
             return await Report.StepAsync(
                 parse,
-                async () => await FinishAsync(
-                    parse, session, plan, await EraseAsync(session, parse.GetValue(reason)!, plan, cancel), parse.GetValue(json), cancel),
+                async () => await ConcludeAsync(await EraseAsync(session, parse.GetValue(reason)!, plan, cancel)),
                 parse.GetValue(json));
+
+            async Task<int> ConcludeAsync(List<ErasureRecord> made)
+            {
+                await finishBackup();
+                return await FinishAsync(parse, session, plan, made, parse.GetValue(json), cancel);
+            }
         });
         return command.WithExamples(
             "massif erase \"user.name:bob\" --reason \"Request 2027-14\"",

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -24,8 +25,8 @@ internal static class StatusCommand
             "are writing. If not, it prints the cause and a command that helps. It also reports each replica that is behind, differs, " +
             "or is silent, and the feature level. Streams and the replicated state are compared at the latest point that f + 1 replicas " +
             "report. Process IDs, counters, and similar values come from a single replica and are not confirmed by the others.\n\n" +
-            "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational, or history is " +
-            "lost and not written off.\n2: Invalid arguments or configuration.")
+            "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational, history is " +
+            "lost and not written off, or the latest backup has a gap.\n2: Invalid arguments or configuration.")
         {
             domain, timeout, json,
         };
@@ -39,7 +40,8 @@ internal static class StatusCommand
         var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
         else Print(parse, status, client.Options.Tenant);
-        return status.Error is null ? ExitCodes.Ok : ExitCodes.Failed;
+        var hasGap = status.IncompleteBackup is not null && client.Options.Tenant == DomainTenant.DefaultName;
+        return status.Error is null && !hasGap ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
     private static void Print(ParseResult parse, DomainStatus status, string tenant)
@@ -53,6 +55,7 @@ internal static class StatusCommand
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {replicas}, f = {status.Faults}: {verdict}"));
         if (status.Error is { } error) output.WriteLine(Output.Printable(error));
         if (hasOtherError && status.LossError is { } loss) output.WriteLine(Output.Printable($"{loss}; {LossApi.Remedy}"));
+        if (status.IncompleteBackup is { } time && BackupCheck.DescribeGap(time) is var gap) output.WriteLine($"{gap.Detail}; {gap.Next}");
         foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
         foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));

@@ -87,6 +87,9 @@ public sealed record DomainStatus(
     /// <summary>Gets the last complete backup; null unless f + 1 cores know of one.</summary>
     public LastBackup? LastBackup => LastBackup.Of(Replicas.Select(replica => replica.Report), new(Faults));
 
+    /// <summary>Gets the time of a later backup that has a gap; null unless f + 1 cores know of one.</summary>
+    public DateTimeOffset? IncompleteBackup => new Votes(Faults).Highest(Replicas.Select(replica => replica.Report?.IncompleteBackup));
+
     /// <summary>Gets the members of the cores and edges.</summary>
     public IReadOnlyList<MemberStatus> Members { get; init; } = [];
 

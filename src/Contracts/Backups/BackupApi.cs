@@ -56,7 +56,7 @@ public static class BackupApi
 
     /// <summary>Gets <c>POST /v1/backup/completed</c>.</summary>
     public static ApiEndpoint<BackupCompletion, Empty> Completed { get; } =
-        new("reportBackup", "/v1/backup/completed", "Report a complete backup of the domain")
+        new("reportBackup", "/v1/backup/completed", "Report a finished backup of the domain")
         {
             Description = "The core stores its time, and reports it in /v1/status.",
             Body = "Empty.",
@@ -157,9 +157,10 @@ public sealed record SignedSnapshot(DateTimeOffset Time, string State, int Bytes
 /// <param name="Sha256">Its SHA-256 in hex.</param>
 public sealed record StateRequest([MaxLength(64)] string Sha256);
 
-/// <summary>Describes a complete backup.</summary>
+/// <summary>Describes a finished backup.</summary>
 /// <param name="Age">The seconds since its state was taken, which do not depend on the client's clock.</param>
-public sealed record BackupCompletion([Range(0, 366 * 86_400)] long Age);
+/// <param name="Gaps">The number of its gaps. Absent if it is complete.</param>
+public sealed record BackupCompletion([Range(0, 366 * 86_400)] long Age, [Range(1, int.MaxValue)] long? Gaps = null);
 
 /// <summary>What an archive still lacks after an upload.</summary>
 /// <param name="Unfilled">The last missing position of the uploaded channels, unless it precedes the upload; otherwise 0.</param>

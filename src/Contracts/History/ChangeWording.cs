@@ -34,6 +34,7 @@ public static class ChangeWording
     private static string? OfHistory(Change c) => c.Code switch
     {
         "domain.restarted" => "the domain was restarted by a recovery or from a backup",
+        LostDecisions.Code => $"{LostDecisions.Describe(c)}; {LostDecisions.Remedy}",
         "channel.added" or "channel.changed" => ReleasedWording.Of(c)
             + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
         "archive.shortened" => $"the archives give up: {c["loss"]}",

@@ -60,6 +60,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the time of the last complete backup of the domain that was reported to it. Absent if it knows of none.</summary>
     public DateTimeOffset? LastBackup { get; init; }
 
+    /// <summary>Gets the time of a later backup that has a gap. Absent if there is none.</summary>
+    public DateTimeOffset? IncompleteBackup { get; init; }
+
     /// <summary>Gets why correlation receives no events. Absent if healthy.</summary>
     public string? OrderTrouble { get; init; }
 

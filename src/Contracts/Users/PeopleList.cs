@@ -117,6 +117,9 @@ public sealed class PeopleList
     /// <summary>Returns the text of the list that replaces this one, without a person.</summary>
     public string Without(string name) => Next(People.Where(person => person.Name != name));
 
+    /// <summary>Returns the text of the list that replaces this one, with each person changed, or left out for null.</summary>
+    public string Edited(Func<Person, Person?> edit) => Next(People.Select(edit).OfType<Person>());
+
     private string Next(IEnumerable<Person> people)
     {
         var lines = people.Select(person => $"  - {person}\n").ToList();

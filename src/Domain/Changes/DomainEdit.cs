@@ -31,13 +31,16 @@ public static class DomainEdit
     /// <param name="state">The hash of the state.</param>
     /// <param name="by">Id of the operator.</param>
     /// <param name="notes">What the operator accepts with it (<see cref="DomainDescription.RestartNotes"/>).</param>
+    /// <param name="operators">Those of the provider and of all tenants; null to keep them.</param>
     public static DomainDescription Restart(
-        DomainDescription present, IReadOnlyList<DomainNode> nodes, Digest state, string by, IReadOnlyList<string>? notes = null)
+        DomainDescription present, IReadOnlyList<DomainNode> nodes, Digest state, string by, IReadOnlyList<string>? notes = null,
+        IReadOnlyList<DomainOperator>? operators = null)
     {
         ArgumentNullException.ThrowIfNull(present);
+        var staffed = operators is null ? present : Next(present, operators);
         return Next(
             present, nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels, present.Protocol,
-            present.Operators, state, by, notes);
+            staffed.Operators, state, by, notes, tenants: staffed.Tenants);
     }
 
     /// <summary>Returns the next description with the contents of another one, whose epochs do not count.</summary>

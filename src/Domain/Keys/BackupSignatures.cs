@@ -19,6 +19,9 @@ public sealed class BackupSignatures
     /// <summary>Gets the signatures of administrators on requests for key shares.</summary>
     public static BackupSignatures Share { get; } = new("massif backup share 1");
 
+    /// <summary>Gets the signatures from which an administrator derives the key for the secrets in a backup. They stay secret.</summary>
+    public static BackupSignatures Secrets { get; } = new("massif backup secrets 1");
+
     /// <summary>Gets the signatures of cores on the objects in a cold store.</summary>
     public static BackupSignatures ColdObject { get; } = new("massif cold object 1");
 

@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Serves <see cref="BackupApi"/>. Everything that is uploaded is verified against the replicated state.</summary>
-internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? ledger, LastBackupFile? last)
+internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? ledger, LastBackupFile? last, LastBackupFile? incomplete)
 {
     private const int MaxShareBytes = 4 * 1024;
 
@@ -31,7 +31,8 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
             call.Context, Host.Snapshots.FindMarks(call.Request.Sha256)?.ToBytes() ?? throw new InvalidDataException("no such snapshot"))));
         Map(BackupApi.Share, async (call, cancel) => await SendAsync(
             call.Context, await Host.TransferShareAsync(new(IsImport: false, call.Request.ReaderKey, call.Request.Signature), cancel)));
-        Map(BackupApi.Completed, (call, cancel) => Task.Run(() => last!.Record(TimeSpan.FromSeconds(call.Request.Age)), cancel));
+        Map(BackupApi.Completed, (call, cancel) => Task.Run(
+            () => (call.Request.Gaps is null ? last : incomplete)!.Record(TimeSpan.FromSeconds(call.Request.Age)), cancel));
         api.MapJson(BackupApi.Transfer, call => Task.FromResult(host?.Mailbox?.Peek(ApiClients.Of(call.Context).Name)));
         Map(BackupApi.Reply, async (call, cancel) =>
         {

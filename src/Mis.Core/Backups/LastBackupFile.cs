@@ -3,11 +3,9 @@ using Massif.Storage;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Stores the time of the last complete backup that an administrator reported to this core. Thread-safe.</summary>
+/// <summary>Stores the time of the last backup of one kind that an administrator reported to this core. Thread-safe.</summary>
 internal sealed class LastBackupFile
 {
-    private const string FileName = "last-backup";
-
     // A time that was stored while the clock was far ahead must not pass for a recent backup.
     private static readonly TimeSpan MaxTimeAhead = TimeSpan.FromMinutes(5);
 
@@ -17,9 +15,9 @@ internal sealed class LastBackupFile
     private long _unixSeconds;
 
     /// <summary>Reads the file. If it is missing or damaged, no backup is known.</summary>
-    public LastBackupFile(string dataDirectory, TimeProvider clock)
+    public LastBackupFile(string dataDirectory, TimeProvider clock, bool isComplete = true)
     {
-        _path = Path.Combine(dataDirectory, FileName);
+        _path = Path.Combine(dataDirectory, isComplete ? "last-backup" : "last-incomplete-backup");
         _clock = clock;
         _unixSeconds = Read(_path);
     }

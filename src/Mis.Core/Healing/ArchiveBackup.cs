@@ -28,6 +28,9 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     /// <summary>Gets the function that returns a source of what no core has, given the origin of the ledger and a tenant.</summary>
     internal Func<string, string, CopySource>? OpenFallback { get; init; }
 
+    /// <summary>Gets whether a run has left bytes of erased events in the backup.</summary>
+    public bool KeepsErasedEvents { get; private set; }
+
     /// <summary>Copies what a directory lacks. Each tenant except the default one has a backup of its own in it.</summary>
     /// <param name="directory">A backup of this domain, or a directory that is empty or does not exist.</param>
     /// <param name="verifies">Whether to verify the existing blocks first, and replace damaged ones.</param>
@@ -136,7 +139,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     }
 
     // Otherwise verification would replace events that an earlier run has verified.
-    private static async Task RequireSameHistoryAsync(string directory, BackupDirectory manifest, TileTree tree, CancellationToken cancel)
+    internal static async Task RequireSameHistoryAsync(string directory, BackupDirectory manifest, TileTree tree, CancellationToken cancel)
     {
         var size = manifest.LedgerSize;
         if (size <= 0 || (size <= tree.Head.Size && Base64Text.Of(await tree.HashAsync(new(0, size), cancel)) == manifest.LedgerRoot))
@@ -169,6 +172,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var remains = archive.Erasures.FindRemains(erased.Between(0, archive.Range.Last));
         foreach (var remain in remains)
             warn($"WARNING: {archive.Options.Directory} may still have erased events: {remain.Reason}.");
+        KeepsErasedEvents |= remains.Count > 0;
         return remains.Count == 0;
     }
 

@@ -22,7 +22,12 @@ internal sealed class StatusModule(BackupModule backup) : CoreModule, IHostModul
     public override void Map(ApiRouter api)
     {
         api.MapJson(
-            StatusApi.Status, async call => await call.Model.GetStatusAsync(call.Cancel) with { LastBackup = backup.LastBackup });
+            StatusApi.Status,
+            async call => await call.Model.GetStatusAsync(call.Cancel) with
+            {
+                LastBackup = backup.LastBackup,
+                IncompleteBackup = backup.IncompleteBackup,
+            });
         api.MapJson(StatusApi.Features, async call => await call.Model.GetFeaturesAsync(call.Cancel));
         api.MapJson(StatusApi.Paths, async call => await call.Model.GetPathsAsync(call.Cancel));
         api.MapJson(StatusApi.Streams, async call => new((await call.Model.GetStatusAsync(call.Cancel)).Streams));

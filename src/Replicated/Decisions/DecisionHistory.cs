@@ -54,10 +54,17 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     /// </remarks>
     public void BeginCut(long time)
     {
-        if (domain.RestartedBy is not { } who || !domain.Tenant.IsDefault) return;
-        var restart = DomainDifference.DescribeRestart(domain);
+        if (domain.RestartedBy is not { } who) return;
+        var restart = domain.Tenant.IsDefault ? DomainDifference.DescribeRestart(domain) : []; // It names the provider's nodes.
+        if (domain.Has(Feature.RestoreNotices))
+        {
+            if (_decisions is [{ Number: > 1 } oldest, ..] && oldest.Epoch == domain.Epoch) return; // The entry has been displaced.
+            restart = [.. restart, LostDecisions.Of(domain, _decisions.FindLast(known => known.Epoch < domain.Epoch)?.Time)];
+        }
+
+        if (restart.Count == 0) return;
         var line = ReleasedWording.Of(restart[0]);
-        if (_decisions.Exists(known => known.Epoch == domain.Epoch && known.Changes.FirstOrDefault() == line)) return;
+        if (_decisions.Exists(known => known.Epoch == domain.Epoch && IsRestart(known, line))) return;
         Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Domain, domain.Epoch, default), restart);
     }
 
@@ -76,6 +83,9 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     /// <summary>Records what a rule, an edge or the response policy caused.</summary>
     internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes, string kind = DecisionKind.Commands) =>
         Add(new(0, TimeOf(time), TimeOf(time), who, kind, domain.Epoch, default), changes);
+
+    private static bool IsRestart(PastDecision entry, string line) =>
+        entry.Changes.FirstOrDefault() == line || entry.Details is [{ Code: LostDecisions.Code }];
 
     private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes, SignedText? text = null)
     {

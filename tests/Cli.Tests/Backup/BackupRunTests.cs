@@ -16,9 +16,13 @@ public sealed class BackupRunTests : IDisposable
 
     private readonly TemporaryDirectory _directory = new();
     private readonly Key _key = Key.Create(SignatureAlgorithm.Ed25519);
+    private readonly SecretsKey _secrets;
+
+    public BackupRunTests() => _secrets = new(_key, "test");
 
     public void Dispose()
     {
+        _secrets.Dispose();
         _key.Dispose();
         _directory.Dispose();
     }
@@ -65,10 +69,16 @@ public sealed class BackupRunTests : IDisposable
             [new("core1", [current, old], null), new("core2", [current], null), new("core3", [invented, invented], null)];
         var run = Begin(new Part(Part.Events, 1, 30));
 
-        new ColdKeySaver(run, domain, _ => { }).Save(cores, needed, needed);
+        new ColdKeySaver(run, domain).Save(cores, needed);
 
         Assert.Equal([IdOf(current), IdOf(old)], run.PartsOf(Part.ColdKey).Select(part => ColdKeys.IdOf(part.Id!)));
         Assert.Contains(IdOf(KeyOf(4)), Assert.Single(run.Commit().Gaps()), StringComparison.Ordinal);
+
+        var part = run.PartsOf(Part.ColdKey).First();
+        Assert.Equal(current, new PartFiles(_directory.Path) { Secrets = _secrets }.Read(part).ToArray());
+        using var otherAdmin = Key.Create(SignatureAlgorithm.Ed25519);
+        using var other = new SecretsKey(otherAdmin, "test");
+        Assert.Throws<Vault.AgeException>(() => new PartFiles(_directory.Path) { Secrets = other }.Read(part));
 
         static byte[] KeyOf(byte fill) => [.. Enumerable.Repeat(fill, 32)];
         static string IdOf(byte[] key) => ColdKeys.IdOf(ColdKeys.FingerprintOf(key));
@@ -117,6 +127,6 @@ public sealed class BackupRunTests : IDisposable
         var attestation = new StateAttestation(Now, "", "", new Dictionary<string, string>());
         var named = parts.Select(part => part.Kind == Part.Events ? part with { Sha256 = new('0', 64) } : part).ToList();
         var manifest = new Manifest(1, 4, "test", "", attestation, new(1, 30, "", Seals, ""), [], named) { FirstPosition = 1 };
-        return new(new(_directory.Path), _key, manifest);
+        return new(new(_directory.Path) { Secrets = _secrets }, _key, manifest);
     }
 }

@@ -22,7 +22,7 @@ public sealed class ColdBackupTests
         var copy = JsonElement.Parse(await rig.It.RunAsync("domain", "backup", rig.Backup, "--json"));
         Assert.InRange(copy.GetProperty("events").GetInt32(), 300, 399);
         Assert.False(copy.TryGetProperty("cold_events", out _));
-        Assert.Equal(0, copy.GetProperty("cold_keys").GetInt32());
+        Assert.Equal(1, copy.GetProperty("cold_keys").GetInt32());
         var status = JsonElement.Parse(await rig.It.RunAsync("status", "--json"));
         Assert.InRange(status.GetProperty("last_backup").GetProperty("age_seconds").GetInt32(), 0, 600);
 
@@ -30,7 +30,7 @@ public sealed class ColdBackupTests
         var reference = JsonElement.Parse(await rig.It.RunAsync([.. refer, encrypted, "--recipient", recipient]));
         Assert.InRange(reference.GetProperty("cold_events").GetInt32(), 300, 399);
         Assert.Equal(1, reference.GetProperty("cold_keys").GetInt32());
-        Assert.Contains("keys of the cold tier are left out", (await rig.It.TryAsync([.. refer, plain])).Error, StringComparison.Ordinal);
+        await rig.It.RunAsync([.. refer, plain]);
         await rig.FailsAsync("were not confirmed in the store", [.. refer, rig.It.At("other"), "--store", $"file://{rig.Identity}"]);
         var withoutObjects = JsonElement.Parse(await rig.It.RunAsync([.. refer, rig.It.At("other"), "--store", $"file://{plain}"]));
         Assert.InRange(withoutObjects.GetProperty("events").GetInt32(), 300, 399); // What is not found is copied after all.
@@ -38,8 +38,7 @@ public sealed class ColdBackupTests
 
         string[] verify = ["domain", "restore", "--verify"];
         await rig.It.RunAsync([.. verify, encrypted, "--identity", rig.Identity]);
-        await rig.FailsAsync("add --key", [.. verify, plain]);
-        await rig.It.RunAsync([.. verify, plain, "--key", rig.It.At("cold.key")]);
+        await rig.It.RunAsync([.. verify, plain]);
 
         foreach (var file in Directory.GetFiles(rig.It.At("cold"), "*-0", SearchOption.AllDirectories))
         {

@@ -74,8 +74,7 @@ public sealed class DomainRestoreTests
         var events = await rig.SendAsync("earlier", 300);
         var (_, record) = await rig.KeepAlarmAsync();
         await rig.It.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
-        var plain = await rig.It.TryAsync("domain", "backup", rig.It.At("plain"));
-        Assert.True(plain.Code == 0 && plain.Error.Contains("kept evidence (1 record)", StringComparison.Ordinal), plain.Error);
+        Assert.Contains("1 kept record", await rig.It.RunAsync("domain", "backup", rig.It.At("plain")), StringComparison.Ordinal);
         await rig.FailsAsync("is not encrypted", "domain", "backup", rig.It.At("plain"), "--recipient", recipient);
         await rig.StopAsync(rig.Nodes);
 
@@ -139,6 +138,8 @@ public sealed class DomainRestoreTests
         await rig.SendAsync("newest", 10);
         await rig.FailsAsync("The backup has a gap", "domain", "backup", rig.Backup);
         await rig.FailsAsync("The backup has a gap", "domain", "restore", rig.Backup, "--verify");
+        Assert.Matches("the latest backup, of .*, has a gap", (await rig.It.TryAsync("status")).Output);
+        Assert.Matches("(?m)^backup +PROBLEM ", (await rig.It.TryAsync("check")).Output);
 
         List<string> Bodies() =>
         [

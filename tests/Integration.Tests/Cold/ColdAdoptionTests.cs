@@ -107,7 +107,7 @@ public sealed class ColdAdoptionTests
         var it = rig.It;
         await it.StartAllHereAsync();
         var early = await OffloadAsync(rig, "early");
-        await it.RunAsync("domain", "backup", rig.Backup);
+        await rig.FailsAsync("The keys of the cold tier are left out", "domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         await OffloadAsync(rig, "newer");
         await rig.LoseAsync(rig.Nodes);

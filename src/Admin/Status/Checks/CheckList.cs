@@ -18,6 +18,7 @@ internal static class CheckList
         new RetentionCheck(),
         new ColdStoreCheck(),
         new BackupCheck(),
+        new RestoreCheck(),
         new LinkCheck(),
         new PathCheck(),
         new MemberCheck(),
@@ -45,6 +46,6 @@ internal static class CheckList
     public static IReadOnlyList<IDomainCheck> OfTenant { get; } =
     [
         .. All.Where(check => check is ReplicaCheck or RuleCheck or ClockCheck or CertificateCheck or BlockingCheck or GeoIpCheck
-            or CollectorCheck or EventCheck or OrderCheck or OutputCheck or EvidenceCheck or ReportCheck),
+            or CollectorCheck or EventCheck or OrderCheck or OutputCheck or EvidenceCheck or ReportCheck or RestoreCheck),
     ];
 }
