@@ -3363,6 +3363,7 @@ paths:
           maximum: 31622400
       - name: gaps
         in: query
+        required: false
         description: The number of its gaps. Absent if it is complete.
         schema:
           type: integer
