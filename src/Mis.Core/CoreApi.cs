@@ -109,6 +109,7 @@ public sealed class CoreApi : IAsyncDisposable
             options.Limits.MaxRequestBodySize = 0;
             options.Limits.MaxRequestLineSize = RequestLineBytesMax;
             options.Limits.RequestHeadersTimeout = _limits.HandshakeTimeout;
+            options.Limits.MinRequestBodyDataRate = SlowClients.MinimumRate;
             options.Listen(endpoint, listen =>
             {
                 listen.Protocols = HttpProtocols.Http1;

@@ -112,6 +112,7 @@ public sealed class ConsoleServer : IAsyncDisposable
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxRequestBodySize = RequestBytesMax;
             kestrel.Limits.MaxRequestLineSize = RequestLineBytesMax;
+            kestrel.Limits.MinRequestBodyDataRate = SlowClients.MinimumRate;
             kestrel.Listen(options.Listen, listen =>
             {
                 newcomers.Guard(listen);

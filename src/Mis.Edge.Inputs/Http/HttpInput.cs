@@ -55,7 +55,8 @@ internal sealed class HttpInput(HttpOptions options, InputContext context) : IIn
 
     public void Dispose() => _socket?.Dispose();
 
-    private WebApplication Build()
+    /// <summary>Returns the web server, which does not run yet.</summary>
+    internal WebApplication Build()
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => _socket!);
@@ -66,6 +67,7 @@ internal sealed class HttpInput(HttpOptions options, InputContext context) : IIn
             kestrel.Limits.MaxRequestHeadersTotalSize = HeaderBytesMax;
             kestrel.Limits.MaxRequestBufferSize = 2 * HeaderBytesMax;
             kestrel.Limits.RequestHeadersTimeout = HeaderTimeout;
+            kestrel.Limits.MinRequestBodyDataRate = null; // It would act before RateWatch.
             kestrel.Limits.Http2.MaxStreamsPerConnection = StreamsMax;
             kestrel.Limits.Http2.InitialConnectionWindowSize = kestrel.Limits.Http2.InitialStreamWindowSize = WindowBytes;
             kestrel.AllowAlternateSchemes = true; // See ConnectionFilter.PriorKnowledge.

@@ -6,6 +6,9 @@ using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Settings;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Http;
@@ -414,6 +417,15 @@ public sealed class HttpInputTests : IAsyncDisposable
         durable.SetResult();
         Assert.Equal(200, (await answer).Status);
         await _run.WaitAsync(Wait.Hang);
+    }
+
+    [Fact]
+    public async Task The_web_server_has_no_minimum_rate_of_its_own_beside_the_documented_one()
+    {
+        using var input = (HttpInput)new HttpOptions("http", OwnAddress.AnyPort).Create(new(0, _sink, _time));
+        input.Open();
+        await using var web = input.Build();
+        Assert.Null(web.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.MinRequestBodyDataRate);
     }
 
     private void Start(Func<HttpOptions, HttpOptions>? change = null)
