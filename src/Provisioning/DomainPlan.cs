@@ -221,8 +221,22 @@ internal sealed class DomainPlan
 
     private static bool IsLoopback(string host) => IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address);
 
-    private static string SendersOf(string host) =>
-        IsLoopback(host) ? "[127.0.0.0/8, \"::1\"]" : "[0.0.0.0/0, \"::/0\"]";
+    // Loopback, private (RFC 1918, RFC 4193), shared (RFC 6598) and link-local addresses, and the network of a public address.
+    private static string SendersOf(string host)
+    {
+        if (IsLoopback(host)) return "[127.0.0.0/8, \"::1\"]";
+        List<string> networks =
+            ["127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "::1/128", "fc00::/7", "fe80::/10"];
+        if (IPAddress.TryParse(host, out var address) && !networks.Exists(network => IPNetwork.Parse(network).Contains(address)))
+        {
+            var bytes = address.GetAddressBytes();
+            var kept = bytes.Length == 4 ? 3 : 8; // The usual size of a subnet.
+            bytes.AsSpan(kept).Clear();
+            networks.Add(new IPNetwork(new(bytes), 8 * kept).ToString());
+        }
+
+        return $"[\"{string.Join("\", \"", networks)}\"]";
+    }
 
     private void AddCore(Lines text, PlannedNode node)
     {

@@ -1,5 +1,7 @@
 using System.Net;
+using Massif.Domain;
 using Massif.Mis.Edge.Settings;
+using Massif.Provisioning;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 
@@ -16,6 +18,22 @@ public sealed class AllowedSendersTests
     [InlineData("2001:db8::/32", "2001:db9::1", false)]
     public void An_address_is_in_a_network_or_not(string network, string address, bool expected) =>
         Assert.Equal(expected, AllowedSenders.Parse([network]).Contains(IPAddress.Parse(address)));
+
+    [Theory]
+    [InlineData("10.0.0.10", "192.168.7.1")]
+    [InlineData("edge1.example", "fd00::7")]
+    [InlineData("203.0.113.5", "203.0.113.77")]
+    [InlineData("2001:db8:1::5", "2001:db8:1::77")]
+    public void A_new_edge_accepts_syslog_only_from_its_own_and_private_networks(string host, string neighbor)
+    {
+        using var home = new TemporaryDirectory();
+        var addresses = new Dictionary<string, string> { ["edge1"] = host };
+        Assert.Empty(DomainMaker.Create(home["domain"], new() { Address = "10.0.0.1", Addresses = addresses, RulesText = "rules: []\n" }));
+        var edge = EdgeOptions.Of(NodeOptions.Load(home["domain/nodes/edge1/node.yaml"], EdgeOptions.Read).Options!);
+        string[] senders = ["127.0.0.1", "172.16.0.1", neighbor, "198.51.100.1", "2001:db8:2::1"];
+        var allowed = edge.Inputs.OfType<SyslogUdpOptions>().Single().AllowedSenders;
+        Assert.Equal(senders[..3], senders.Where(sender => allowed.Contains(IPAddress.Parse(sender))));
+    }
 
     [Fact]
     public void Everyone_is_everyone_and_an_empty_list_is_nobody()
