@@ -45,7 +45,7 @@ internal static class AgentCommandLine
                 .WithExamples("massif help agent join"),
             CompletionCommand.Create(),
         };
-        root.WithExamples("massif agent join TOKEN --install", "massif check-config /etc/massif/agent.yaml");
+        root.WithExamples("massif agent join - --install", "massif check-config /etc/massif/agent.yaml");
         return CommandInvoker.AddHelp(root);
     }
 

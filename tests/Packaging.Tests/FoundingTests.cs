@@ -20,8 +20,9 @@ public sealed class FoundingTests(Packages packages)
         var administrator = network.Machines[Find(founding, @"--listen ([\d.]+)")];
 
         var (printed, init) = await InviteAsync(administrator, founding);
-        var nodes = Regex.Matches(printed, @"(?m)^# (\S+) on ([\d.]+).*\n(massif join .*)").ToDictionary(
-            match => match.Groups[1].Value, match => (Machine: network.Machines[match.Groups[2].Value], Line: match.Groups[3].Value));
+        var nodes = Regex.Matches(printed, @"(?m)^# (\S+) on ([\d.]+).*\n(massif1_\S+)").ToDictionary(
+            match => match.Groups[1].Value,
+            match => (Machine: network.Machines[match.Groups[2].Value], Line: JoinLine(printed, match.Groups[3].Value)));
         Assert.Equal(Regex.Count(founding, "--address "), nodes.Count);
         foreach (var (machine, line) in nodes.Values) await machine.RunAsync(line);
         var summary = await init;
@@ -60,7 +61,7 @@ public sealed class FoundingTests(Packages packages)
         var machine = await network.AddAsync(address);
         await new Guide(Page, machine).FollowAsync(Install);
         var (printed, invite) = await InviteAsync(administrator, command);
-        await machine.RunAsync(Find(printed, "(massif join .*)"));
+        await machine.RunAsync(JoinLine(printed, Find(printed, @"(massif1_\S+)")));
         await invite;
         await administrator.UntilAsync($"logger --server {address} --port 5514 --tcp second-edge");
         await administrator.UntilAsync("massif search second-edge --count", output => output.Trim() == "1");
@@ -70,11 +71,13 @@ public sealed class FoundingTests(Packages packages)
     {
         await machine.RunAsync(Guide.CodeOf(Page, Install).Replace("-y massif", "-y massif-agent", StringComparison.Ordinal));
         var printed = await administrator.RunAsync("massif agent invite --edge edge1 --address 10.0.0.10:2515");
-        var line = Find(printed, "(massif agent join .*)");
+        var line = JoinLine(printed, Find(printed, @"(massif-agent-1\.\S+)"));
         await machine.RunAsync($"{line}\n{line}\njournalctl -u massif-agent | grep ' on .NET [0-9]'");
         await machine.RunAsync("logger from-the-agent");
         await administrator.UntilAsync("massif search from-the-agent --count", output => output.Trim() == "1");
     }
+
+    private static string JoinLine(string printed, string token) => $"echo {token} | {Find(printed, "(massif (?:agent )?join - .*)")}";
 
     private static string Find(string text, string pattern)
     {

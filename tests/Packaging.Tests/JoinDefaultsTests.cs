@@ -110,7 +110,7 @@ public sealed class JoinDefaultsTests(Packages packages)
             + $"--address edge1=127.0.0.1 --address console1=127.0.0.1 {options} &>/root/printed",
             3 * Wait.Hang);
         await machine.UntilAsync("grep Waiting /root/printed");
-        await machine.RunAsync("""bash -ec "$(grep '^massif join' /root/printed)" """);
+        await machine.RunAsync("""bash -ec "$(sed -n 's/^massif1_.*/echo & | massif join - --install/p' /root/printed)" """);
         Assert.True((await init).Code == 0, await machine.RunAsync("cat /root/printed"));
     }
 

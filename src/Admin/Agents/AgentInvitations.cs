@@ -15,7 +15,7 @@ internal sealed record InviteRequest(
     public string? Tenant { get; init; }
 }
 
-/// <summary>A token and the line that uses it. If there is a proposal, it works once that is applied.</summary>
+/// <summary>A token and the command that asks for it. If there is a proposal, it works once that is applied.</summary>
 internal sealed record InviteResult(AgentToken Token, string Line, OperationException? Proposal);
 
 /// <summary>Creates the tokens with which agents enroll.</summary>
@@ -48,7 +48,7 @@ internal static class AgentInvitations
             token = token with { Since = state?.Version ?? 0 };
         }
 
-        return new(token, $"sudo massif agent join {token.Encode()} --install{paths}", proposal);
+        return new(token, $"sudo massif agent join - --install{paths}", proposal);
     }
 
     /// <summary>

@@ -92,12 +92,14 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
 
         await using (invitation)
         {
-            session.Say(Invariant($"Run this on {Id}'s machine. The token is secret, and valid once until {invitation.Token.Expires:u}:"));
+            var expires = invitation.Token.Expires;
+            session.Say(Invariant($"Run this on {Id}'s machine, and enter the secret token. It is valid once until {expires:u}:"));
             var home = options.IsWarden ? $"/etc/massif/{NewWarden.FolderName}/{Id}"
                 : Role == DomainTrust.OperatorRole ? Id
                 : options.Replace ? "--install --replace" : "--install";
             if (_summary is not null) session.Say($"# {_summary}");
-            session.Show($"massif join {invitation.Token} {home}");
+            session.Show($"massif join - {home}");
+            session.Show($"{invitation.Token}");
             session.Say($"Waiting on {invitation.Token.Address} ...");
             return await invitation.WaitAsync(cancel) is { } keys
                 ? await AdmitAsync(invitation, authority, keys, cancel)

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -8,7 +7,7 @@ namespace Massif.Admin;
 /// <summary>Reads and changes the query tokens.</summary>
 internal static class TokenOperations
 {
-    public static string NewSecret() => TokenApi.SecretPrefix + RandomNumberGenerator.GetHexString(64, lowercase: true);
+    public static string NewSecret() => SecretText.New();
 
     public static async Task<IReadOnlyList<QueryToken>> ReadAsync(OperationContext context, CancellationToken cancel)
     {

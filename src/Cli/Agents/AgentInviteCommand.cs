@@ -15,7 +15,7 @@ internal static class AgentInviteCommand
         var expires = Text("--expires", "TIME", "A lifetime, or a date or timestamp. Default: 1d.");
         var address = Text("--address", "HOST:PORT", "The edge's agents listener. Default: port 2515 of its host.");
         var (paths, json) = (Paths(), new Option<bool>("--json") { Description = "Print the token as a JSON object." });
-        var command = new Command("invite", "Create a token, and print the line that enrolls a machine. Requires the role admin.")
+        var command = new Command("invite", "Print a new token, and the command that enrolls with it. Requires the role admin.")
         {
             edge, group, uses, expires, address, paths, json, new TenantOption(),
         };
@@ -28,7 +28,8 @@ internal static class AgentInviteCommand
             var (id, end) = (token.ToInvitation().Id(), token.Expires.UtcDateTime);
             var created = new { id, token = token.Encode(), command = line, edge = token.Edge, group = token.Group, expires = end };
             if (parse.GetValue(json)) Output.PrintJson(parse, created);
-            else session.Show(line);
+            else foreach (var shown in new[] { line, token.Encode() }) session.Show(shown);
+            session.Say("Run the command on the machine, and enter the token when it asks.");
             session.Say(FormattableString.Invariant($"Token {id} for {token.Edge} at {token.Address} expires at {end:u}. Keep it secret."));
             return proposal is null ? ExitCodes.Ok : Report.Print(proposal, parse, isJson: true);
         });

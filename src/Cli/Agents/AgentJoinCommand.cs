@@ -22,7 +22,7 @@ internal static class AgentJoinCommand
             "Enroll this machine with a token from massif agent invite. It creates the agent's key, and writes agent.yaml unless " +
             "that exists. A second run with the same token changes nothing.")
         {
-            new Argument<string>("TOKEN") { Description = "The token, or - to read it from standard input." },
+            new Argument<string>("TOKEN") { Description = CommandTerminal.TokenHelp },
             new Option<bool>("--install") { Description = "Enable and start the systemd unit." },
             new Option<bool>("--if-absent") { Description = "Do not join again if this machine has joined with any token." },
             new Option<bool>("--watch-files")
@@ -36,15 +36,15 @@ internal static class AgentJoinCommand
             new Option<ushort[]>("--allow-port") { Description = "Let central inputs listen on this port. Repeatable.", HelpName = "PORT" },
         };
         command.SetAction(RunAsync);
-        return command.WithExamples("massif agent join TOKEN --install", "massif agent join - --config agent.yaml --name web-1");
+        return command.WithExamples("massif agent join - --install", "massif agent join - --config agent.yaml --name web-1 <token.txt");
     }
 
     private static async Task RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var (terminal, installs) = (new CommandTerminal(parse), parse.GetValue<bool>("--install"));
-        var typed = parse.GetValue<string>("TOKEN") is not "-" and var word ? word : await Console.In.ReadLineAsync(cancel);
+        var typed = parse.GetValue<string>("TOKEN") is not "-" and var word ? word : await terminal.ReadSecretAsync("Token", cancel);
         var token = AgentToken.Parse(typed?.Trim() ?? "")
-            ?? throw Failure.Invalid("The token is mistyped or incomplete. Copy the whole line that massif agent invite printed.");
+            ?? throw Failure.Invalid("The token is mistyped or incomplete. Copy the whole token that massif agent invite printed.");
         var file = Path.GetFullPath(parse.GetValue<string?>("--config") ?? UnitFile);
         var (home, errors) = (Path.GetDirectoryName(file)!, new ConfigErrors());
         var existing = File.Exists(file) ? YamlDocument.Load(file, errors) : null;
@@ -122,7 +122,7 @@ internal static class AgentJoinCommand
         // The service must be able to read what root has added to its directory.
         if (Environment.IsPrivilegedProcess && Directory.Exists(join.Folder) && Directory.Exists("/run/systemd/system"))
             await UnitInstaller.RunAsync("chown", "-hR", $"--reference={data}", join.Folder);
-        if (joining.IsCanceled) throw Failure.NotDone($"The enrollment is not confirmed: {join.State}. Run the same line again.");
+        if (joining.IsCanceled) throw Failure.NotDone($"The enrollment is not confirmed: {join.State}. Run the command again.");
         if (await joining is { } reason) throw Failure.NotDone($"Not enrolled: {reason}.");
     }
 }

@@ -57,7 +57,7 @@ internal static class DomainInviteCommand
         var tenants = TenantsOption();
         var command = new Command(
             "invite",
-            "Add a node or operator whose private keys never leave its machine. The command prints a \"massif join\" command with a " +
+            "Add a node or operator whose private keys never leave its machine. The command prints a \"massif join\" command and a " +
             "single-use token, waits until the new machine runs it, and then changes the domain without a further prompt. If an " +
             "approval rule applies, it writes a proposal instead. It needs ca.key.")
         {

@@ -33,9 +33,9 @@ internal sealed class FoundingRun(ParseResult parse, string path, Founding found
             if (founding.Start(address, validity) is [var first, ..] open)
             {
                 var expires = open.Min(one => one.Token.Expires);
-                _terminal.Say(Invariant($"Run each line as root on its machine. The tokens are secret, and valid once until {expires:u}."));
-                foreach (var line in open.SelectMany(one => new[] { $"# {one.Summary}", $"massif join {one.Token} --install" }))
-                    _terminal.Show(line);
+                _terminal.Say(Invariant($"Run this as root on each machine, and enter its secret token, valid once until {expires:u}:"));
+                _terminal.Show("massif join - --install");
+                foreach (var line in open.SelectMany(one => new[] { $"# {one.Summary}", $"{one.Token}" })) _terminal.Show(line);
                 _terminal.Say($"Waiting on {first.Token.Address} for these machines. Leave this running, and use another terminal.");
             }
 
@@ -88,7 +88,7 @@ internal sealed class FoundingRun(ParseResult parse, string path, Founding found
         for (var (round, reported) = (1, ""); await TestAsync(session, cancel) is [var first, ..] problems; round++)
         {
             if (TimeProvider.System.GetElapsedTime(began) > StartTimeout)
-                throw Failure.NotDone([.. problems, "On those machines, see journalctl -u 'massif-*', or run their lines again.", Again]);
+                throw Failure.NotDone([.. problems, "On those machines, see journalctl -u 'massif-*', or run massif join again.", Again]);
             if (round % 5 == 0 && first != reported) _terminal.Say($"Still waiting: {reported = first}");
             await Task.Delay(TimeSpan.FromSeconds(1), cancel);
         }

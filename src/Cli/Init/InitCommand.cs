@@ -73,7 +73,7 @@ internal static class InitCommand
         level.AcceptOnlyFromAmong([.. FeatureLevels.Stated.Select(one => $"{one}")]);
         var tokens = new Option<bool>("--tokens")
         {
-            Description = "Let each machine generate its own keys. Prints a \"massif join\" line for each node and for console1, waits " +
+            Description = "Let each machine generate its own keys. Prints a token for each node and for console1, waits " +
                 "until they run, and tests the domain. Nodes at different addresses get the same ports. Run it again to continue.",
         };
         var token = new TokenOptions("1h");
@@ -132,7 +132,7 @@ internal static class InitCommand
         });
         return command.WithExamples(
             "massif init dom  # four replicas, two relays, and one edge on this machine",
-            "massif init dom --tokens  # print a \"massif join\" line for each node",
+            "massif init dom --tokens  # print a token for each node",
             "massif init dom --gateways 1 --mqtt-port 1883  # with an MQTT broker",
             "massif init dom --recovering 1  # six cores that wardens renew in turn",
             "massif init dom --replicas 7 --edges 20 --relays 4  # tolerate two faulty replicas and two faulty paths",

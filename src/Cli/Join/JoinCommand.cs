@@ -11,7 +11,7 @@ internal static class JoinCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var token = new Argument<string>("TOKEN") { Description = "The token, or - for standard input." };
+        var token = new Argument<string>("TOKEN") { Description = CommandTerminal.TokenHelp };
         var directory = new Argument<string?>("DIR")
         {
             Description = "A new or empty directory for the keys and configuration. Required without --install.",
@@ -45,7 +45,7 @@ internal static class JoinCommand
             JoinToken? read = null;
             try
             {
-                read = JoinToken.Parse(text == "-" ? await Console.In.ReadLineAsync(cancel) ?? "" : text);
+                read = JoinToken.Parse(text == "-" ? await terminal.ReadSecretAsync("Token", cancel) : text);
                 var installer = parse.GetValue(install)
                     ? new JoinInstaller(read, terminal) { Encrypts = !parse.GetValue(noEncrypt), AddsWarden = !parse.GetValue(noWarden) }
                     : null;
@@ -70,7 +70,7 @@ internal static class JoinCommand
                 return read is null ? ExitCodes.Usage : ExitCodes.Failed;
             }
         });
-        return command.WithExamples("massif join TOKEN --install", "massif join - edge2 <token.txt  # without systemd");
+        return command.WithExamples("massif join - --install", "massif join - edge2 <token.txt  # without systemd");
     }
 
     private static int Print(ParseResult parse, JoinToken token, string home, JoinResult result, bool installs)

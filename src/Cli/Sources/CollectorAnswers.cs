@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text;
 using Massif.Admin;
 using Massif.Configuration;
 
@@ -36,18 +35,9 @@ internal sealed class CollectorAnswers
     /// <summary>Asks a user at the terminal.</summary>
     public static string AskAtTerminal(ParseResult parse, string question, bool isSecret)
     {
-        var output = parse.InvocationConfiguration.Error;
-        output.Write($"{question}{(isSecret ? " (not shown)" : "")}: ");
-        if (!isSecret) return Console.ReadLine() ?? "";
-        var text = new StringBuilder();
-        while (Console.ReadKey(intercept: true) is { Key: not ConsoleKey.Enter } key)
-        {
-            if (key.Key == ConsoleKey.Backspace) text.Length = Math.Max(0, text.Length - 1);
-            else if (!char.IsControl(key.KeyChar)) text.Append(key.KeyChar);
-        }
-
-        output.WriteLine();
-        return text.ToString();
+        if (isSecret) return new CommandTerminal(parse).AskSecret(question);
+        parse.InvocationConfiguration.Error.Write($"{question}: ");
+        return Console.ReadLine() ?? "";
     }
 
     /// <summary>Returns the keys with their values, given where each secret is.</summary>

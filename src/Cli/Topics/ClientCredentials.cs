@@ -5,6 +5,7 @@ using System.Text;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Storage;
 using NSec.Cryptography;
 
@@ -95,7 +96,7 @@ internal sealed class ClientCredentials(TopicAction action)
         }
         else if (action == TopicAction.Add || !hasKeys)
         {
-            password = RandomNumberGenerator.GetString(Alphabet, PasswordLength);
+            password = SecretText.Prefix + RandomNumberGenerator.GetString(Alphabet, PasswordLength);
             edit = edit with { PasswordSha256 = MessageProtection.Hash(Encoding.ASCII.GetBytes(password)), CertificateKeySha256 = removed };
         }
 

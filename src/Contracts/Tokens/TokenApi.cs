@@ -14,7 +14,7 @@ public static class TokenApi
     public const string UserPrefix = "token:";
 
     /// <summary>Begins every secret, so that secret scanners can find one.</summary>
-    public const string SecretPrefix = "massif_";
+    public const string SecretPrefix = SecretText.Prefix;
 
     /// <summary>The subject of the upgrade message.</summary>
     public const string Requires = "Query tokens require";

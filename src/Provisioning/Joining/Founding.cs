@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Storage;
@@ -210,7 +209,7 @@ public sealed class Founding : IAsyncDisposable
 
             foreach (var home in _guests.Select(HomeOf).Append(OperatorHome))
                 DomainFiles.WriteShared(home, text, File.ReadAllText(Path.Combine(_path, "ca.pem")));
-            AtomicFile.Write(LinkFile, RandomNumberGenerator.GetHexString(64, lowercase: true), isPrivate: true);
+            AtomicFile.Write(LinkFile, SecretText.New(), isPrivate: true);
             File.WriteAllText(At("plan"), plan);
             Joiner.Sync(_path);
             AtomicFile.Write(DomainFile, text);

@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
+using Massif.Domain;
 
 namespace Massif.WebConsole.Access;
 
 /// <summary>A secret that lives as long as the console. Whoever has it may read everything that the console shows.</summary>
 public sealed class SignInKey
 {
-    private const int Bytes = 32;
     private readonly byte[] _digest;
     private readonly byte[] _cookieDigest;
 
@@ -17,14 +17,14 @@ public sealed class SignInKey
         (_digest, _cookieDigest) = (DigestOf(text), DigestOf(CookieText));
     }
 
-    /// <summary>Gets the secret: 64 hex digits.</summary>
+    /// <summary>Gets the secret.</summary>
     public string Text { get; }
 
     /// <summary>Gets the secret of the cookie, from which this one cannot be found.</summary>
     internal string CookieText { get; }
 
     /// <summary>Makes a random one.</summary>
-    public static SignInKey Create() => new(RandomNumberGenerator.GetHexString(2 * Bytes, lowercase: true));
+    public static SignInKey Create() => new(SecretText.New());
 
     /// <summary>Returns whether a text is the secret. The time that it takes tells nothing about the secret.</summary>
     public bool Is(string? text) => text is not null && CryptographicOperations.FixedTimeEquals(DigestOf(text), _digest);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole;
@@ -30,7 +31,6 @@ internal sealed class OneTimeLinks(string directory, TimeProvider time)
     /// <summary>The time for which a link works: a weekend.</summary>
     public static readonly TimeSpan Kept = TimeSpan.FromDays(3);
 
-    private const int SecretBytes = 32;
     private const string Taken = ".taken";
 
     private readonly Lock _gate = new(); // So that marking a link cannot bring back one that has just ended.
@@ -53,7 +53,7 @@ internal sealed class OneTimeLinks(string directory, TimeProvider time)
     public string Make(string? person, string? secret = null, long listVersion = 0, LinkCreator? creator = null)
     {
         PrivateFile.MakeDirectory(Home);
-        secret ??= Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes));
+        secret ??= SecretText.New();
         var link = new OneTimeLink(person, time.GetUtcNow() + Kept)
         {
             ListVersion = listVersion,

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole;
@@ -20,7 +21,6 @@ internal sealed class Sessions : IDisposable
     public static readonly TimeSpan Fresh = TimeSpan.FromMinutes(10);
 
     private const int OfPersonMax = 20;
-    private const int SecretBytes = 32;
     private readonly string _file;
     private readonly TimeProvider _time;
     private readonly Action<string>? _log;
@@ -60,7 +60,7 @@ internal sealed class Sessions : IDisposable
     /// <param name="proved">When the person showed who it is; null for now.</param>
     public string Begin(string person, string browser, string address, DateTimeOffset? proved = null)
     {
-        var secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes));
+        var secret = SecretText.New();
         var now = _time.GetUtcNow();
         Session[] tooMany;
         lock (_gate)

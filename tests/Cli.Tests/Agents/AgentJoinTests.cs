@@ -39,6 +39,13 @@ public sealed class AgentJoinTests : IDisposable
     }
 
     [Fact]
+    public async Task The_token_comes_from_standard_input()
+    {
+        var (_, _, error) = await InProcess.PipeAsync($"{_token.Encode()}\r\n", "agent", "join", "-", "--config", Config, "--name", "a");
+        Assert.Contains("the token expired at 1970-01-02", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_expired_token_fails_and_leaves_no_files()
     {
         var (code, _, error) = await JoinAsync("--name", "web-1");

@@ -36,7 +36,7 @@ internal static class FleetDomain
         new(it.At($"{name}.log"), ["agent", "-c", it.At($"{name}/agent.yaml")]);
 
     public static async Task<string> InviteAgentAsync(this LiveDomain it, params string[] options) =>
-        (await it.RunAsync(["agent", "invite", "--address", it.Listener("agents").ToString(), .. options])).Split(' ')[4];
+        (await it.RunAsync(["agent", "invite", "--address", it.Listener("agents").ToString(), .. options])).Split('\n')[1];
 
     public static async Task ConfigureAgentsAsync(this LiveDomain it, string text)
     {

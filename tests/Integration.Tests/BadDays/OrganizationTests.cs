@@ -114,7 +114,7 @@ public sealed class OrganizationTests : IAsyncLifetime
             log, ["domain", "invite", .. guest, .. chosen, "--listen", $"{It.Address}:0", "--domain", It.Home]);
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
-        var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+)").Groups[1].Value;
+        var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif1_\S+").Value;
         var joined = await InProcess.RunAsync("join", token, directory);
         Assert.True(joined.Code == code, joined.Error + inviter.LastWords());
         await Wait.UntilAsync(() => inviter.HasEnded);

@@ -34,7 +34,7 @@ public sealed class FleetCommandTests : IAsyncLifetime
         await ExpectAsync(0, "none set", "fleet", "rm", Edge, "-y");
         await ExpectAsync(0, @"4 \(removed\)", "fleet", "ls", Edge);
         await ExpectAsync(0, "\"removed\":true.*\"configuration\":\"current\"", "fleet", "ls", "--json");
-        await ExpectAsync(0, "agent join", "agent", "invite", "--uses", "7");
+        await ExpectAsync(0, "agent join - --install\nmassif-agent-1", "agent", "invite", "--uses", "7");
         await Wait.UntilAsync(
             async () => (await InProcess.RunAsync("agent", "tokens", "--json", "--domain", It.Home)).Output
                 .Contains("\"uses\":7", StringComparison.Ordinal), () => "the token is not listed");

@@ -221,7 +221,7 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
             ["domain", "invite", role, id, .. more, "--tenant", "acme", "--listen", $"{It.Address}:0", "--domain", It.Home]);
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
-        var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+)").Groups[1].Value;
+        var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif1_\S+").Value;
         var joined = await InProcess.RunAsync("join", token, It.At(id));
         Assert.True(joined.Code == 0, joined.Error + inviter.LastWords());
         await Wait.UntilAsync(() => inviter.HasEnded);

@@ -63,7 +63,7 @@ public sealed class JoinedWardenTests
             log, ["domain", "invite", "warden", "core1", "--listen", $"{OwnAddress.Value}:0", "--domain", domain.Home]);
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
-        var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+) /etc/massif/wardens/core1").Groups[1].Value;
+        var token = Regex.Match(await File.ReadAllTextAsync(log), @"(?s)join - /etc/massif/wardens/core1.*(massif1_\S+)").Groups[1].Value;
         var joined = await InProcess.RunAsync("join", token, home);
         Assert.True(joined.Code == 0, joined.Error + inviter.LastWords());
         await Wait.UntilAsync(() => inviter.HasEnded);
