@@ -90,7 +90,7 @@ internal sealed class AgentEvents(
     private AgentFacts Describe(AgentFacts known, in ClockReading now)
     {
         known = known with { Facts = known.Facts with { Changes = [] } };
-        if (_draft.Flags.HasFlag(EventFlags.Anonymised))
+        if (Pipeline.Hides)
             known = known with { Facts = Anonymous(known.Facts), Zones = known.Zones?.Zone is { } zone ? new(zone, null) : null };
         Parse(_draft.Raw, known, audit: null, _parsed, now);
         _encoded.Set(_draft);

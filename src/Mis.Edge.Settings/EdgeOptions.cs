@@ -99,9 +99,18 @@ public sealed record EdgeOptions(
             Pipeline = PipelineSteps.Read(section),
             Commands = CommandOptions.Read(section.Map("commands", required: false), EnforcerKinds.All),
         };
+        RefuseBypass(section, options.Pipeline, options.Inputs);
         options = options with { Fleet = CentralLimits.Read(section, options.Inputs, options.Pipeline) };
         section.End();
         return options;
+    }
+
+    /// <summary>Reports the inputs whose events would bypass an <c>anonymise</c> step without saying so.</summary>
+    internal static void RefuseBypass(YamlMap section, IEnumerable<StepOptions> steps, IEnumerable<InputOptions> inputs)
+    {
+        if (!steps.Any(step => step.Kind == PipelineSteps.Anonymise)) return;
+        foreach (var error in inputs.Select(input => input.AnonymiseError).OfType<string>())
+            section.Error("pipeline", $"anonymise {error}");
     }
 
     private static ParserSet? ReadParsers(YamlMap section)
@@ -177,6 +186,7 @@ public sealed record EdgeOptions(
 
         var options = kind.Read(name, entry);
         if (options is not CollectionOptions && entry.Flag("once", false)) options = options with { IsOnce = true };
+        if (options.Unchangeable is not null) options = options with { IsExempt = !entry.Flag(PipelineSteps.Anonymise, true) };
         if (kind.CanBeOnDemand && entry.Has("on_demand")) options = options with { OnDemand = entry.Name("on_demand") };
         if (allowsTenants && entry.Has("tenant")) options = ReadTenant(entry, options);
         entry.End();

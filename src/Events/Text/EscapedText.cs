@@ -1,10 +1,11 @@
+using System.Buffers;
 using System.Buffers.Text;
 using System.Net;
 using System.Text;
 
 namespace Massif.Events;
 
-/// <summary>Recognises a value that a line has with escapes, for example in JSON or XML.</summary>
+/// <summary>Recognises a value that a line has in another letter case or with escapes, for example in JSON or XML.</summary>
 internal static class EscapedText
 {
     private const int EntityMax = 10; // "&#x10FFFF;"
@@ -15,24 +16,34 @@ internal static class EscapedText
     /// <param name="compared">Grows by the number of bytes of the text that were compared.</param>
     public static int LengthAt(ReadOnlySpan<byte> text, ReadOnlySpan<byte> value, ref int compared)
     {
-        var same = text.CommonPrefixLength(value);
-        compared += same;
-        if (same == value.Length) return same;
-        var at = 0;
-        Span<byte> one = stackalloc byte[8];
-        while (!value.IsEmpty)
-        {
-            if (at == text.Length) return 0;
-            var length = Read(text[at..], one, out var written);
-            compared += length;
-            if (text[at] == '+' && value[0] == ' ') one[0] = (byte)' '; // In the query of a URL.
-            if (!value.StartsWith(one[..written])) return 0;
-            at += length;
-            value = value[written..];
-        }
-
-        return at;
+        var length = LengthAt(text, value, hasEscapes: false, ref compared);
+        return length > 0 ? length : LengthAt(text, value, hasEscapes: true, ref compared);
     }
+
+    /// <summary>Returns whether two texts differ at most in letter case.</summary>
+    public static bool AreSame(ReadOnlySpan<byte> text, ReadOnlySpan<byte> value)
+    {
+        var compared = 0;
+        return !text.IsEmpty && LengthAt(text, value, hasEscapes: false, ref compared) == text.Length;
+    }
+
+    /// <summary>Returns the bytes with which a text can begin if it has this value.</summary>
+    public static byte[] StartsOf(ReadOnlySpan<byte> value)
+    {
+        Rune.DecodeFromUtf8(value, out var first, out _);
+        return [value[0], FirstByteOf(Rune.ToUpperInvariant(first)), FirstByteOf(Rune.ToLowerInvariant(first)), .. "\\&%"u8];
+
+        static byte FirstByteOf(Rune rune)
+        {
+            Span<byte> bytes = stackalloc byte[4];
+            rune.EncodeToUtf8(bytes);
+            return bytes[0];
+        }
+    }
+
+    /// <summary>Returns whether the last letter or digit of a text belongs to an escape: "\n", "%20", "#011" or "\u0009".</summary>
+    public static bool EndsWithEscape(ReadOnlySpan<byte> text) =>
+        text is [.., (byte)'\\', _] or [.., (byte)'%', _, _] or [.., (byte)'#', (byte)'0', _, _] or [.., (byte)'\\', (byte)'u', _, _, _, _];
 
     /// <summary>Reads one character or escape, writes its bytes, and returns its length in the text.</summary>
     public static int Read(ReadOnlySpan<byte> text, Span<byte> bytes, out int written)
@@ -53,6 +64,34 @@ internal static class EscapedText
             default:
                 return 1;
         }
+    }
+
+    private static int LengthAt(ReadOnlySpan<byte> text, ReadOnlySpan<byte> value, bool hasEscapes, ref int compared)
+    {
+        var at = 0;
+        Span<byte> one = stackalloc byte[16];
+        while (!value.IsEmpty)
+        {
+            // A character can be written as several escapes. A byte of the value that is not valid UTF-8 stands for itself.
+            var isValid = Rune.DecodeFromUtf8(value, out var wanted, out var size) == OperationStatus.Done;
+            var (written, found) = (0, default(Rune));
+            do
+            {
+                if (at == text.Length) return 0;
+                var (length, count) = (1, 1);
+                one[written] = text[at];
+                if (hasEscapes) length = Read(text[at..], one[written..], out count);
+                if (hasEscapes && text[at] == '+' && value[0] == ' ') one[written] = (byte)' '; // In the query of a URL.
+                (at, written, compared) = (at + length, written + count, compared + length);
+            }
+            while (isValid && Rune.DecodeFromUtf8(one[..written], out found, out _) == OperationStatus.NeedMoreData);
+
+            if (value.StartsWith(one[..written])) value = value[written..];
+            else if (isValid && Rune.ToUpperInvariant(found) == Rune.ToUpperInvariant(wanted)) value = value[size..];
+            else return 0;
+        }
+
+        return at;
     }
 
     private static int ReadBackslash(ReadOnlySpan<byte> text, Span<byte> bytes, ref int written)

@@ -1,17 +1,21 @@
+using System.Buffers;
+using System.Numerics;
 using System.Text;
 
 namespace Massif.Events;
 
 /// <summary>Values that disappear from an event, and what is written in their places.</summary>
 /// <remarks>
-/// A value is found where it stands as a whole word, as it is or with the escapes of JSON, XML, URLs or structured data (RFC 5424 section
-/// 6.3.3). An address is found in all its forms. All values are replaced at once, so that no replacement is replaced again.
+/// A value is found where it stands as a whole word, in any letter case, and also with the escapes of JSON, XML, URLs or structured data
+/// (RFC 5424 section 6.3.3). An address is found in all its forms. All values are replaced at once, so that none is replaced twice.
 /// </remarks>
 public sealed class Replacements
 {
     // A sender can choose a value that almost stands at every place of a text. Without a limit, the search would take quadratic time.
     private const int ComparedPerByteMax = 8;
     private const int ComparedExtraMax = 4_096;
+
+    private static readonly SearchValues<byte> AddressStarts = SearchValues.Create("0123456789fF"u8);
 
     private readonly List<Entry> _entries = [];
 
@@ -21,14 +25,33 @@ public sealed class Replacements
     /// <summary>Gets the fields that keep their texts.</summary>
     public FieldSet Excepted { get; init; } = FieldSet.None;
 
-    /// <summary>Gets whether there is none.</summary>
-    public bool IsEmpty => _entries.Count == 0;
+    /// <summary>Gets what replaces the other addresses in texts; null if they stay. It returns the same for one that stays.</summary>
+    public Func<IpAddress, IpAddress?>? OtherAddresses { get; init; }
 
     /// <summary>Gets what takes the place of a whole text that may still have a value.</summary>
     internal static byte[] Withheld { get; } = "(withheld)"u8.ToArray();
 
     /// <summary>Gets the bytes of the longest value.</summary>
     internal int LongestBytes => _entries.Select(entry => entry.Text.Length).DefaultIfEmpty().Max();
+
+    /// <summary>Returns whether an event has anything to replace.</summary>
+    public bool ApplyTo(in EventView view)
+    {
+        if (_entries.Count > 0) return true;
+        if (OtherAddresses is null) return false;
+        var places = new List<ReplacedPlace>();
+        AddOtherAddresses(view.Raw, places);
+        for (var rest = view.Mask & ~(EventFormat.NumberFields | EventFormat.LastFields); rest != 0; rest &= rest - 1)
+        {
+            var field = (EventField)BitOperations.TrailingZeroCount(rest);
+            if (FieldNames.KindOf(field) != FieldKind.Text || Excepted.Has(field) || view.Raw.Overlaps(view.Text(field))) continue;
+            AddOtherAddresses(view.Text(field), places);
+        }
+
+        for (var label = view.Attributes; places.Count == 0 && label.MoveNext();)
+            if (!label.IsNumber && !Excepted.Has(label.Name)) AddOtherAddresses(label.Value, places);
+        return places.Count > 0;
+    }
 
     /// <summary>Removes all.</summary>
     public void Clear() => _entries.Clear();
@@ -70,6 +93,7 @@ public sealed class Replacements
         var places = new List<ReplacedPlace>();
         foreach (var entry in _entries)
             if (!TryAddPlaces(text, ends, entry, places)) places.Add(new(0, text.Length, Withheld));
+        if (OtherAddresses is not null) AddOtherAddresses(text, places);
         return new(text, places);
     }
 
@@ -79,15 +103,26 @@ public sealed class Replacements
 
     /// <summary>Returns whether a value was found at more places of a line than there are named fields with it.</summary>
     internal bool IsRepeatedIn(ReplacedText line) =>
-        _entries.Exists(entry => line.CountOf(entry.Replacement) > _entries.Count(other => other.Text.AsSpan().SequenceEqual(entry.Text)));
+        _entries.Exists(entry => line.CountOf(entry.Replacement) > _entries.Count(other => EscapedText.AreSame(other.Text, entry.Text)));
 
     private static byte[] TextOf(IpAddress? address) => address is { } one ? Encoding.ASCII.GetBytes(one.ToString()) : "-"u8.ToArray();
+
+    private void AddOtherAddresses(ReadOnlySpan<byte> text, List<ReplacedPlace> places)
+    {
+        for (var at = 0; text[at..].IndexOfAny(AddressStarts) is >= 0 and var next;)
+        {
+            at += next;
+            var length = AddressFinder.LengthAt(text, at, out var address);
+            if (length > 0 && OtherAddresses!(address) is var other && other != address) places.Add(new(at, length, TextOf(other)));
+            at += Math.Max(1, length);
+        }
+    }
 
     /// <summary>Adds the places of a value. Returns false if the search has reached its limit, so that places may be missing.</summary>
     private static bool TryAddPlaces(ReadOnlySpan<byte> text, ReadOnlySpan<int> ends, Entry entry, List<ReplacedPlace> places)
     {
         var isIPv6 = entry.Address is { IsIPv4: false };
-        ReadOnlySpan<byte> starts = [entry.Text[0], (byte)'\\', (byte)'&', (byte)'%'];
+        var starts = EscapedText.StartsOf(entry.Text);
         var compared = 0;
         for (var at = 0; at < text.Length; at++)
         {
@@ -96,7 +131,9 @@ public sealed class Replacements
             at += next;
             if (!IsEnd(text, ends, at, entry)) continue;
             if (compared > (ComparedPerByteMax * text.Length) + ComparedExtraMax) return false;
-            var length = isIPv6 ? AddressAt(text[at..], entry.Address!.Value) : EscapedText.LengthAt(text[at..], entry.Text, ref compared);
+            var length = isIPv6
+                ? AddressFinder.LengthOfIPv6(text[at..], entry.Address, out _)
+                : EscapedText.LengthAt(text[at..], entry.Text, ref compared);
             if (length == 0 || !IsEnd(text, ends, at + length, entry)) continue;
             places.Add(new(at, length, entry.Replacement));
             at += length - 1;
@@ -109,9 +146,7 @@ public sealed class Replacements
     private static bool IsEnd(ReadOnlySpan<byte> text, ReadOnlySpan<int> ends, int at, Entry entry)
     {
         if (at == 0 || at == text.Length || !IsPartOfWord(text[at - 1], entry) || !IsPartOfWord(text[at], entry)) return true;
-        // A letter or digit can also be the end of an escape: "\nroot", "%20root", "#011root", "\u0009root".
-        return text[..at] is [.., (byte)'\\', _] or [.., (byte)'%', _, _] or [.., (byte)'#', (byte)'0', _, _]
-            or [.., (byte)'\\', (byte)'u', _, _, _, _] || ends.Contains(at);
+        return EscapedText.EndsWithEscape(text[..at]) || ends.Contains(at);
     }
 
     private static bool IsPartOfWord(byte one, Entry entry) => entry.Address switch
@@ -120,27 +155,6 @@ public sealed class Replacements
         { IsIPv4: true } => char.IsAsciiDigit((char)one),
         _ => char.IsAsciiHexDigit((char)one),
     };
-
-    /// <summary>Returns the length of the text with which an IPv6 address begins here, also with escapes; 0 if none does.</summary>
-    private static int AddressAt(ReadOnlySpan<byte> text, IpAddress address)
-    {
-        if (!IsOfAddress(text[0]) && text[0] is not ((byte)'\\' or (byte)'&' or (byte)'%')) return 0;
-        Span<byte> plain = stackalloc byte[IpAddress.TextLengthMax + 8]; // With room for the longest escape.
-        Span<int> ends = stackalloc int[IpAddress.TextLengthMax + 1];
-        var (length, colons) = (0, 0);
-        for (; length < IpAddress.TextLengthMax && ends[length] < text.Length; length++)
-        {
-            ends[length + 1] = ends[length] + EscapedText.Read(text[ends[length]..], plain[length..], out var written);
-            if (written != 1 || !IsOfAddress(plain[length])) break;
-            if (plain[length] == ':') colons++;
-        }
-
-        if (colons < 2) return 0;
-        while (length > 0 && !(IpAddress.TryParse(plain[..length], out var found) && found == address)) length--;
-        return ends[length];
-    }
-
-    private static bool IsOfAddress(byte one) => char.IsAsciiHexDigit((char)one) || one is (byte)':' or (byte)'.';
 
     private sealed record Entry(byte[] Text, byte[] Replacement, IpAddress? Address, IpAddress? NewAddress, bool IsFromLine);
 }

@@ -32,18 +32,31 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         [EventField.Host, EventField.ContainerId, EventField.ContainerName, EventField.ContainerImage],
         [.. PodLabels.Names.Select(Encoding.UTF8.GetBytes)]);
 
-    private readonly Replacements _usual = new() { Named = named, Excepted = excepted };
+    /// <summary>What <c>user.name</c> also stands for: a line often names two users, as when one acts for the other.</summary>
+    private static readonly string[] OtherUsers =
+    [
+        "source.user.name", "destination.user.name", "labels.user.target.name", "labels.user.effective.name", "labels.user.changes.name",
+        "labels.client.user.name", "labels.server.user.name", "labels.user.full_name", "labels.user.email", "labels.target_user",
+        "labels.login_user", "labels.parent_user", "labels.outbound_user", "labels.reported_user",
+    ];
+
+    private static readonly EventField[] Parties = [EventField.SourceAddress, EventField.DestinationAddress];
+
+    private readonly List<IpAddress> _kept = []; // Of the fields of the current event that are not named.
+
+    private readonly bool _namesOnlyAddresses = named.Fields.All(one => FieldNames.KindOf(one) == FieldKind.Address)
+        && named.Labels.All(label => FieldNames.TryParse(EventText.Decode(label), out var twin) && named.Has(twin));
+
+    private bool _hasValues; // Whether a named field of the current event has one.
+    private Replacements _replacements = null!; // One of the two below, for the current event.
+
+    private Replacements Usual => field ??= NewReplacements(excepted);
 
     // A pod could otherwise hide its node or namespace by logging that as a user name.
-    private readonly Replacements _ofPods = new()
-    {
-        Named = named,
-        Excepted = PodOrigin.Fields.Any(field => named.Has(field)) || PodOrigin.Labels.Any(label => named.Has(label))
+    private Replacements OfPods => field ??= NewReplacements(
+        PodOrigin.Fields.Any(one => named.Has(one)) || PodOrigin.Labels.Any(label => named.Has(label))
             ? excepted
-            : FieldSet.Union(excepted, PodOrigin),
-    };
-
-    private Replacements _replacements = null!; // One of the two, for the current event.
+            : FieldSet.Union(excepted, PodOrigin));
 
     public static Func<PipelineStep> Read(YamlMap entry) => Read(entry, ReadKey);
 
@@ -58,6 +71,8 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "requires how: pseudonym");
         map.Know(one => one.Text("key_file"));
         map.End();
+        if (names.Any(name => name.Field == EventField.UserName))
+            names = [.. names.Union(OtherUsers.Select(name => NameOf(name)!.Value).Except(others))];
         // Structured logs and forbidden_fields put the value of a field into a label with the same name.
         var twins = names.Select(name => name.Field).OfType<EventField>()
             .Select(field => ((EventField?)null, (string?)FieldNames.NameOf(field))).Except(others).ToList();
@@ -78,8 +93,10 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     /// <param name="isParsed">Whether a parser read its fields from its line. Those of a report come with it.</param>
     public StepResult Take(EventDraft draft, in EventView view, bool isParsed)
     {
-        _replacements = IsOfPod(view) ? _ofPods : _usual;
+        _replacements = IsOfPod(view) ? OfPods : Usual;
         _replacements.Clear();
+        _hasValues = false;
+        KeepOtherAddresses(view);
         var isGeneric = view.Dataset.SequenceEqual(Datasets.Generic.Utf8);
         isParsed &= !isGeneric || !view.ParserName.IsEmpty; // Otherwise a shipper has sent the fields beside the line.
         foreach (var field in named.Fields)
@@ -96,9 +113,10 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             HideCopiesOf(one, draft, view);
         }
 
-        if (_replacements.IsEmpty) return StepResult.Passed;
+        if (!_replacements.ApplyTo(view)) return StepResult.Passed;
         draft.Replace(_replacements);
-        draft.Flags |= EventFlags.Anonymised;
+        // A text in which only addresses were found can still have the names that no parser has extracted.
+        if (_hasValues || _namesOnlyAddresses) draft.Flags |= EventFlags.Anonymised;
         return StepResult.Changed;
     }
 
@@ -144,6 +162,29 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             : null;
     }
 
+    /// <summary>Nothing says whose the other addresses in a text are, so they count as those of a named field.</summary>
+    private Replacements NewReplacements(FieldSet unchanged) => new()
+    {
+        Named = named,
+        Excepted = unchanged,
+        OtherAddresses = Array.Exists(Parties, named.Has)
+            ? address => IsOfNobody(address) || _kept.Contains(address) ? address : ReplacementOf(address)
+            : null,
+    };
+
+    private void KeepOtherAddresses(in EventView view)
+    {
+        _kept.Clear();
+        if (_replacements.OtherAddresses is null) return;
+        if (IpAddress.TryParse(view.Text(EventField.Host), out var host)) _kept.Add(host);
+        foreach (var party in Parties)
+            if (!named.Has(party) && view.TryGetAddress(party, out var address)) _kept.Add(address);
+    }
+
+    /// <summary>Rules look for these, and they are the same on every machine: 0.0.0.0/8, loopback and link-local.</summary>
+    private static bool IsOfNobody(IpAddress address) =>
+        address.IsIPv4 && ((uint)address.Value >> 24 is 0 or 127 || (uint)address.Value >> 16 == 0xA9FE);
+
     /// <summary>Hides the fields that were filled from a label, where replacing its text would not reach them.</summary>
     private void HideFieldsOf(AttributeReader label, EventDraft draft, in EventView view)
     {
@@ -170,7 +211,11 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         }
     }
 
-    private void Add(IpAddress address, bool isFromLine) => _replacements.Add(address, ReplacementOf(address), isFromLine);
+    private void Add(IpAddress address, bool isFromLine)
+    {
+        _hasValues = true;
+        _replacements.Add(address, ReplacementOf(address), isFromLine);
+    }
 
     private IpAddress? ReplacementOf(IpAddress address) => form switch
     {
@@ -182,6 +227,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     private void Add(ReadOnlySpan<byte> text, bool isFromLine)
     {
         if (text.IsEmpty || text is [(byte)'-']) return; // Many formats write a hyphen for "none".
+        _hasValues = true;
         if (IpAddress.TryParse(text, out var address)) Add(address, isFromLine); // So it gets the same pseudonym as in an address field.
         else _replacements.Add(text, form switch
         {

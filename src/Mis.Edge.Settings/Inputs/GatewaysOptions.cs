@@ -16,6 +16,9 @@ public sealed record GatewaysOptions(string Name, IPEndPoint Address) : InputOpt
     /// <remarks>A standby edge gets no messages, and a failover moves all publishers to another edge.</remarks>
     public override bool IsOccasional => true;
 
+    /// <inheritdoc />
+    internal override string Unchangeable => "MQTT messages";
+
     /// <summary>Reads an entry of <c>edge.gateways</c>.</summary>
     public static GatewaysOptions Read(string name, YamlMap entry)
     {

@@ -34,6 +34,17 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets the channel to which it writes records of its own; null if there is none.</summary>
     public virtual NamedChannel? Channel => null;
 
+    /// <summary>Gets what it passes on that no step may change; null if there is nothing.</summary>
+    internal virtual string? Unchangeable => Channel is null ? null : "signed ledger records";
+
+    /// <summary>Gets whether its settings accept that this is not anonymized.</summary>
+    internal bool IsExempt { get; init; }
+
+    /// <summary>Gets why it cannot be combined with an <c>anonymise</c> step; null if it can.</summary>
+    internal string? AnonymiseError => Unchangeable is { } what && !IsExempt
+        ? $"cannot change the {what} of the input {Name}. Move that input to another edge, or exempt them with anonymise: false in it"
+        : null;
+
     /// <summary>Gets how messages reach the edge.</summary>
     public virtual EventTransport Transport => EventTransport.None;
 

@@ -84,7 +84,7 @@ public sealed class PipelineCommandTests : IDisposable
         Assert.DoesNotContain("parser", (await PreviewOf(_directory["log"])).Output, StringComparison.Ordinal);
         File.AppendAllText(_node, "    - anonymise: {fields: [user.name], how: mask}\n");
         Assert.Equal(
-            "Lines that no parser understood: 1. They may still contain names and addresses.",
+            "Lines that no parser understood: 1. They may still contain names.",
             (await PreviewOf(_directory["log"])).LastLine);
         Assert.Contains("\"not_understood\":1", (await PreviewOf(_directory["log"], "--json")).LastLine, StringComparison.Ordinal);
     }

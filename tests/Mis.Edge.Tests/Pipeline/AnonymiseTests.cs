@@ -33,6 +33,56 @@ public sealed class AnonymiseTests : IDisposable
     }
 
     [Theory]
+    [InlineData("shop: failed for client 198.51.100.23.", "failed for client 198.51.100.0.")]
+    [InlineData("shop: from [2001:DB8:1:2::7]:443 and src:2001:db8:3:4::8", "from [2001:db8:1::]:443 and src:2001:db8:3::")]
+    [InlineData("shop: GET /?q=a%20198.51.100.23 198.51.100.24.5000", "GET /?q=a%20198.51.100.0 198.51.100.0.5000")]
+    [InlineData("shop: 127.0.0.1 has 1.3.6.1.4.1 in Add::Face at 2026:10:00:00", "127.0.0.1 has 1.3.6.1.4.1 in Add::Face at 2026:10:00:00")]
+    [InlineData("""shop: {"message":"client\n198.51.100.23"}""", """{"message":"client\n198.51.100.0"}""")]
+    [InlineData("""shop: {"user.name":"alice","message":"to ALICE@A.ORG"}""", """{"user.name":"***","message":"to ***@A.ORG"}""")]
+    [InlineData("""shop: {"user.name":"émil","message":"ÉMIL %C3%89mil \u00c9mil"}""", """{"user.name":"***","message":"*** *** ***"}""")]
+    [InlineData(
+        "su: pam_unix(su:session): session opened for user carl(uid=1001) by bertha(uid=1000)",
+        "pam_unix(su:session): session opened for user ***(uid=1001) by ***(uid=1000)")]
+    [InlineData(
+        "kernel: IN=eth0 OUT= SRC=198.51.100.23 DST=192.0.2.9 LEN=60 PROTO=TCP SPT=1 DPT=22",
+        "IN=eth0 OUT= SRC=198.51.100.0 DST=192.0.2.9 LEN=60 PROTO=TCP SPT=1 DPT=22")]
+    public void Other_spellings_other_users_and_addresses_in_text_are_replaced_too(string message, string expected)
+    {
+        var changed = Step("fields: [user.name, source.ip], how: mask").Take($"<14>Nov 14 22:13:20 web-1 {message}")!.Value;
+        Assert.EndsWith($": {expected}", Of(changed, "event.original"), StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(?i)alice|bertha|100\.2[34]", changed.GetRawText());
+    }
+
+    [Theory]
+    [InlineData("source.ip", true)]
+    [InlineData("user.name, source.ip", false)]
+    public void An_unparsed_line_is_not_tagged_if_it_may_still_have_a_name(string fields, bool isTagged)
+    {
+        var changed = Step($"fields: [{fields}], how: drop").Take("<14>Nov 14 22:13:20 web-1 shop: alice at 198.51.100.23")!.Value;
+        Assert.Equal("alice at -", Of(changed, "message"));
+        Assert.Equal(isTagged, changed.GetRawText().Contains("\"anonymised\"", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("gateways: [{name: own, address: '127.0.0.1:7000', EXEMPTION}]", "MQTT messages")]
+    [InlineData("containers: [{name: own, ledger: {channel: bills}, EXEMPTION}]", "signed ledger records")]
+    public void What_no_step_can_change_needs_an_exemption(string input, string what)
+    {
+        const string Pipeline = "pipeline: [{anonymise: {fields: [user.name], how: mask}}]";
+        Assert.Contains(what, Assert.Single(ErrorsOf(Pipeline, "")), StringComparison.Ordinal);
+        Assert.Single(ErrorsOf(Pipeline, "anonymise: true"));
+        Assert.Empty(ErrorsOf(Pipeline, "anonymise: false"));
+        Assert.Empty(ErrorsOf("", ""));
+
+        List<string> ErrorsOf(string pipeline, string exemption)
+        {
+            var (errors, text) = (new ConfigErrors(), input.Replace("EXEMPTION", exemption, StringComparison.Ordinal));
+            Settings.EdgeOptions.Read(YamlDocument.Parse("node.yaml", $"{text}\n{pipeline}", errors)!);
+            return [.. errors.Items.Select(error => error.Message)];
+        }
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(1_500)]
     [InlineData(5_000)] // Too long for a field.

@@ -98,7 +98,7 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
         sizes.Print(parse);
         if (_alerts > 0) _output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"\nProbe alerts: {_alerts}"));
         if (notUnderstood > 0 && pipeline.Steps.Any(step => step.Kind == PipelineSteps.Anonymise))
-            _output.WriteLine($"\nLines that no parser understood: {Text(notUnderstood)}. They may still contain names and addresses.");
+            _output.WriteLine($"\nLines that no parser understood: {Text(notUnderstood)}. They may still contain names.");
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
