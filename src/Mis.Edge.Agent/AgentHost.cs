@@ -3,6 +3,7 @@ using System.Net;
 using System.Numerics;
 using System.Text;
 using Massif.Events;
+using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
@@ -298,6 +299,12 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         var (known, subject) = (input.Known, input.Known?.PeerSubject ?? default);
         var facts = FactsOf(input.Peer, subject.IsEmpty ? null : Encoding.UTF8.GetString(subject.Span));
         if (known is not null) facts = known with { PeerSubject = default, Labels = [.. facts.Labels, .. known.Labels] };
+        if (MessageRecords.Split(text, isCut, known) is [.. var others, var last])
+        {
+            foreach (var one in others) Add(state, one, facts, InputState.AddressOf(input.Peer), isCut: false, now);
+            text = last; // The mark covers all records, so the last one has it.
+        }
+
         Add(state, text, facts, InputState.AddressOf(input.Peer), isCut, now, input.Mark);
     }
 
@@ -390,8 +397,9 @@ internal sealed class AgentHost : IInputHost, ICentralHost
             _message.Write(text[..Math.Clamp(most - _message.WrittenCount, 0, text.Length)]);
         }
 
-        if (mark.IsSet) _queue.Add(_message.WrittenSpan, mark, BitOperations.Crc32C(Crc32C.Of(text), (ulong)(known.Facts.Time ?? 0)));
-        else _queue.Add(_message.WrittenSpan);
+        var message = SecretMask.Apply(_message.WrittenSpan);
+        if (mark.IsSet) _queue.Add(message, mark, BitOperations.Crc32C(Crc32C.Of(text), (ulong)(known.Facts.Time ?? 0)));
+        else _queue.Add(message);
     }
 
     /// <summary>Returns what is known of a sender's messages. Another machine is named, because the edge sees only the agent.</summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Events;
 using Massif.Get.Audit;
+using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.Processing.LogFiles;
@@ -36,6 +37,7 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
     private readonly LogZones? _zones = options.Zone is null ? null : new(options.Zone) { IsSequential = true };
     private readonly ParserFailures _failures = new();
     private readonly AuditRecords _audit = new();
+    private readonly Queue<byte[]> _records = []; // Of an envelope that follows a syslog header.
     private MessageFacts _known = new() { MayHaveHeader = options.App.Length == 0, App = Encoding.UTF8.GetBytes(options.App) };
 
     /// <summary>Gets the event of the last line.</summary>
@@ -45,8 +47,10 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
     /// <exception cref="IOException">The log cannot be read.</exception>
     public bool Read()
     {
-        if (!_lines.TryRead(out var line)) return false;
-        Translate(line.Span);
+        var line = ReadOnlyMemory<byte>.Empty;
+        if (_records.Count == 0 && !_lines.TryRead(out line)) return false;
+        if (line.Length <= EventDraft.RawBytesMax) MessageRecords.Split(line.Span, isCut: false, _known)?.ForEach(_records.Enqueue);
+        Translate(_records.TryDequeue(out var record) ? record : line.Span);
         return true;
     }
 

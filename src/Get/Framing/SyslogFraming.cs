@@ -12,6 +12,7 @@ namespace Massif.Get.Framing;
 /// Usage: call <see cref="Push"/> with a chunk, then <see cref="TryRead"/> until it returns false, and repeat. When the connection
 /// ends, call <see cref="End"/> and read again. The memory is limited to one frame and one chunk, and grows only with received data.
 /// <see cref="Compact"/> releases unused memory. Bytes that are not part of any frame are counted in <see cref="DiscardedBytes"/>.
+/// A message that is an envelope, of whatever size, gives one frame for each of its records.
 /// </remarks>
 /// <param name="limit">Largest frame in bytes; a longer one is cut there and flagged.</param>
 /// <param name="overTls">Whether the connection uses TLS, for which RFC 5425 section 4.3 allows only octet counting.</param>
@@ -26,6 +27,7 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     private static readonly SearchValues<byte> ResyncStarts = SearchValues.Create("\n123456789"u8);
 
     private readonly ReceivedBytes _received = new();
+    private MessageRecords? _records; // Of the last message, until all are read.
     private int _scanned;
     private long _skip;
     private State _state = State.ConnectionStart;
@@ -51,10 +53,10 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     public long DiscardedBytes { get; private set; }
 
     /// <summary>Gets the number of received bytes that are not part of a frame yet.</summary>
-    public int BufferedBytes => _received.Count;
+    public int BufferedBytes => _received.Count + (_records?.BufferedBytes ?? 0);
 
     /// <summary>Gets the allocated memory in bytes. It may be larger than the buffered data.</summary>
-    public int CapacityBytes => _received.Capacity;
+    public int CapacityBytes => _received.Capacity + (_records?.CapacityBytes ?? 0);
 
     /// <summary>Gets the number of frames read so far.</summary>
     public long Frames { get; private set; }
@@ -63,7 +65,11 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     public void Push(ReadOnlySpan<byte> chunk) => _received.Add(chunk);
 
     /// <summary>Releases memory that the buffered data does not need. Read all frames before.</summary>
-    public void Compact() => _received.Compact();
+    public void Compact()
+    {
+        _received.Compact();
+        _records?.Compact();
+    }
 
     /// <summary>The connection has ended. The remaining bytes become a frame.</summary>
     public void End() => _ended = true;
@@ -74,6 +80,7 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
         while (true)
         {
             frame = default;
+            if (_records is not null && TryReadRecord(_records, out frame)) break;
             var step = _state switch
             {
                 State.ConnectionStart => StripByteOrderMark(),
@@ -86,9 +93,12 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
             };
             if (step == Step.NeedMore) return false;
             if (step != Step.Frame) continue;
-            Frames++;
-            return true;
+            _records = MessageRecords.Open(frame.Bytes, isWhole: !IsSkipping, limit);
+            if (_records is null) break;
         }
+
+        Frames++;
+        return true;
     }
 
     private enum Step : byte
@@ -99,6 +109,27 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     }
 
     private ReadOnlySpan<byte> Buffered => _received.Span;
+
+    private bool IsSkipping => _state is State.SkipCounted or State.SkipLine;
+
+    private bool TryReadRecord(MessageRecords records, out MessageFrame frame)
+    {
+        var (isOver, discarded) = (!IsSkipping || (_ended && Buffered.IsEmpty), records.DiscardedBytes);
+        if (isOver) records.End();
+        var isRead = records.TryRead(out frame);
+        DiscardedBytes += records.DiscardedBytes - discarded;
+        if (isOver && !isRead) _records = null;
+        return isRead;
+    }
+
+    /// <summary>Handles bytes beyond the limit. Returns what follows if the message continues.</summary>
+    private Step PassOver(int count)
+    {
+        if (_records is null) DiscardedBytes += count;
+        else _records.Push(Buffered[..count]);
+        _received.Take(count);
+        return _records is not null && count > 0 ? Step.Again : Step.NeedMore;
+    }
 
     private Step StripByteOrderMark()
     {
@@ -253,10 +284,9 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     private Step SkipCounted()
     {
         var skipped = (int)Math.Min(_skip, Buffered.Length);
-        _received.Take(skipped);
+        var next = PassOver(skipped);
         _skip -= skipped;
-        DiscardedBytes += skipped;
-        if (_skip > 0) return Step.NeedMore;
+        if (_skip > 0) return next;
         _state = State.FrameStart;
         return Step.Again;
     }
@@ -265,9 +295,9 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
     {
         var skipped = 0;
         var found = FindEndOfLine(ref skipped);
-        DiscardedBytes += skipped;
-        _received.Take(found ? skipped + 1 : skipped);
-        if (!found) return Step.NeedMore;
+        var next = PassOver(skipped);
+        if (!found) return next;
+        _received.Take(1);
         _previousCounted = false;
         _state = State.FrameStart;
         return Step.Again;

@@ -115,6 +115,35 @@ public static class AgentReport
         return true;
     }
 
+    /// <summary>Returns the line that triggered an alert; empty if the report does not have all of it.</summary>
+    public static ReadOnlySpan<byte> LastLineOf(in AgentFacts known)
+    {
+        var line = (known.Report ?? []).LastOrDefault(one => one.Name.Span.SequenceEqual("labels.last_line"u8)).Value.Span;
+        return CutText.IsCut(line, EventFlags.FieldOverLimit) ? [] : line;
+    }
+
+    /// <summary>Returns whether an alert has the same value in a field as the event that triggered it.</summary>
+    public static bool IsOfLine(EventField field) => field != EventField.RuleName && Fields.Contains(field);
+
+    /// <summary>Returns whether an alert has all values of those fields in an event.</summary>
+    public static bool Agrees(in EventView line, in EventView alert)
+    {
+        foreach (var field in Fields.Where(IsOfLine))
+        {
+            if (!line.Has(field)) continue;
+            if (!alert.Has(field) || !ValueOf(field, line).Value.Span.SequenceEqual(ValueOf(field, alert).Value.Span)) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Copies those fields from an alert to an event.</summary>
+    public static void CopyLineFields(in EventView alert, EventDraft line)
+    {
+        foreach (var field in Fields.Where(IsOfLine))
+            if (alert.Has(field)) Set(field, ValueOf(field, alert).Value.Span, line);
+    }
+
     private static bool TryFillAlert(Dictionary<string, ReadOnlyMemory<byte>> values, int? severity, bool withLines, EventDraft draft)
     {
         var name = values.GetValueOrDefault(FieldNames.NameOf(EventField.Action));

@@ -26,16 +26,18 @@ public sealed class EventTranslator(ParserList parsers)
     public static EventTranslator Standard { get; } = new(ParserList.Standard);
 
     /// <summary>Fills the draft from one datagram or frame.</summary>
-    /// <param name="frame">The bytes as received, which are also stored in the event.</param>
+    /// <param name="frame">The bytes as received, which the event stores, except for what <see cref="SecretMask"/> hides.</param>
     /// <param name="context">Information of the receiver.</param>
     /// <param name="draft">The event to fill; its old contents are removed.</param>
     /// <param name="frameFlags">Flags set by the framing.</param>
     public void Translate(
         ReadOnlySpan<byte> frame, in ReceiveContext context, EventDraft draft, EventFlags frameFlags = EventFlags.None)
     {
-        draft.Reset(frame);
+        draft.Reset(SecretMask.Apply(frame));
         draft.Flags |= frameFlags;
-        Parse(context, draft);
+        var known = context.Known is null ? null : SecretMask.Apply(context.Known);
+        if (ReferenceEquals(known, context.Known)) Parse(context, draft);
+        else Parse(context with { Known = known }, draft);
     }
 
     /// <summary>Fills the draft from a published message. If a parser fails, the payload is parsed again without it.</summary>

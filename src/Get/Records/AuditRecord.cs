@@ -49,6 +49,18 @@ internal static class AuditRecord
         return false;
     }
 
+    /// <summary>Returns whether a text, which may be invalid, is such a record.</summary>
+    public static bool Is(ReadOnlyMemory<byte> json)
+    {
+        var isAudit = false;
+        JsonParts.Read(json, null, root =>
+        {
+            isAudit = Is(root);
+            return default;
+        });
+        return isAudit;
+    }
+
     /// <summary>Returns the record that Amazon EventBridge or Filebeat has put into a field of its own object, or null.</summary>
     public static JsonElement? Within(JsonElement value)
     {

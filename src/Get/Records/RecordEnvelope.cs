@@ -29,6 +29,13 @@ public sealed class RecordEnvelope
         }
     }
 
+    /// <summary>Returns whether a member with this name can be the list of an envelope.</summary>
+    internal static bool IsListName(ReadOnlySpan<byte> name) =>
+        IsRecordsName(name) || name.SequenceEqual("value"u8) || name.SequenceEqual("items"u8);
+
+    /// <summary>Returns whether a list with this name is an envelope's whatever its records are, if it is the only member.</summary>
+    internal static bool IsRecordsName(ReadOnlySpan<byte> name) => name.SequenceEqual("Records"u8) || name.SequenceEqual("records"u8);
+
     // A shipper's object is normally unwrapped before it gets here, but not one that is too large to be read field by field.
     private IEnumerable<SentRecord>? Open(ReadOnlyMemory<byte> json, MessageFacts given, bool mayBeWrapped)
     {
@@ -54,21 +61,12 @@ public sealed class RecordEnvelope
     // An application can log a list under any of these names. Among other fields, only a list of audit records is therefore split.
     private static bool IsListOfRecords(Member member, bool isAlone)
     {
-        var name = member.Name.Span;
-        var isRecords = name.SequenceEqual("Records"u8) || name.SequenceEqual("records"u8);
-        if (!(isRecords || name.SequenceEqual("value"u8) || name.SequenceEqual("items"u8)) || member.Value.Span[0] != '[') return false;
+        if (!IsListName(member.Name.Span) || member.Value.Span[0] != '[') return false;
         var first = JsonParts.SkipBlanks(member.Value[1..]);
         if (first.Span[0] != '{') return false;
-        if (isRecords && isAlone) return true;
+        if (isAlone && IsRecordsName(member.Name.Span)) return true;
         first = first[..LengthOfValue(first.Span)];
-        if (IsTooDeep(first.Span)) return false;
-        var isAudit = false;
-        JsonParts.Read(first, null, root =>
-        {
-            isAudit = AuditRecord.Is(root);
-            return default;
-        });
-        return isAudit;
+        return !IsTooDeep(first.Span) && AuditRecord.Is(first);
     }
 
     private static MessageFacts FactsBeside(Member list, List<Member> members, MessageFacts given)

@@ -2,7 +2,7 @@ using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Mis.Edge.Collectors.S3;
 
-/// <summary>The records of an object: the items of CloudTrail's array, or else lines. Both may be compressed. Reads block.</summary>
+/// <summary>The records of an object: the items of its envelopes, or else lines. Both may be compressed. Reads block.</summary>
 internal sealed class ObjectRecords : IDisposable
 {
     private const int BatchBytes = 1 << 20;
@@ -11,7 +11,6 @@ internal sealed class ObjectRecords : IDisposable
     private readonly Stream _decoded;
     private readonly PeekStream _text;
     private readonly int _recordBytesMax;
-    private RecordsArray? _array;
     private LineReader? _lines;
 
     /// <summary>Creates a reader. Nothing is read yet.</summary>
@@ -60,21 +59,16 @@ internal sealed class ObjectRecords : IDisposable
         _decoded.Dispose();
     }
 
-    private bool TryRead(out ReadOnlyMemory<byte> record)
-    {
-        if (_array is null && _lines is null) ChooseFormat();
-        return _array is not null ? _array.TryRead(out record) : _lines!.TryRead(out record);
-    }
+    private bool TryRead(out ReadOnlyMemory<byte> record) => (_lines ??= OpenLines()).TryRead(out record);
 
-    private void ChooseFormat()
+    private LineReader OpenLines()
     {
         if (_text.Peek(Compression.MagicBytes).StartsWith("PAR1\x15"u8))
             throw new LogFileException("", "is in the Parquet format; have the logs delivered as text");
 
         // The reader of lines would decompress it again, beyond the limit.
         if (Compression.Of(_text.Peek(Compression.MagicBytes)) is not null) throw new LogFileException("", "is not text");
-        if (RecordsArray.Begins(_text)) _array = new(_text, _recordBytesMax);
-        else _lines = new(_text, _recordBytesMax);
+        return new(_text, _recordBytesMax);
     }
 
     private sealed class LimitedText(Stream text, long bytesMax) : ReadOnlyStream

@@ -1,28 +1,44 @@
 using System.Text.RegularExpressions;
-using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Mis.Edge.Inputs.Files;
 
 /// <summary>The names of compressed files.</summary>
 internal static class ArchiveNames
 {
+    private const int CounterDigitsMax = 4; // A longer number is a date.
+    private const long MinuteNanoseconds = 60_000_000_000;
+
     private static readonly string[] Extensions = [".gz", ".bz2", ".xz", ".zst"];
-    private static readonly Regex Rotation = new(@"[._-][0-9][0-9._T-]*(\.[A-Za-z]+)?\z", RegexOptions.NonBacktracking);
+    private static readonly Regex Rotation = new(@"[._-]([0-9][0-9._T-]*)(\.[A-Za-z]+)?\z", RegexOptions.NonBacktracking);
 
     /// <summary>Returns whether a path or pattern ends with the extension of a compressed file.</summary>
     public static bool HasExtension(string path) => Extensions.Contains(Path.GetExtension(path), StringComparer.Ordinal);
 
-    /// <summary>Returns the log of which a compressed file is a copy, if the patterns match that log; otherwise null.</summary>
-    /// <remarks>Only names are compared, because the log itself can be absent for a while after a rotation.</remarks>
-    public static string? LogOf(string path, IReadOnlyList<FilePattern> patterns)
+    /// <summary>Returns a path without the extension of a compressed file.</summary>
+    public static string PlainOf(string path) => HasExtension(path) ? path[..path.LastIndexOf('.')] : path;
+
+    /// <summary>Returns the log of which a file can be a rotated copy: <c>app.log</c> for <c>app.log.2.gz</c> and for itself.</summary>
+    public static string LogOf(string path) => Rotation.Replace(PlainOf(path), "$2");
+
+    /// <summary>Returns the files of each log that has compressed ones, oldest first.</summary>
+    public static IEnumerable<FollowedFile[]> Histories(IReadOnlyList<FollowedFile> files)
     {
-        var plain = HasExtension(path) ? path[..path.LastIndexOf('.')] : path;
-        string[] logs = [Rotation.Replace(plain, "$1"), plain];
-        return logs.FirstOrDefault(log => log != path && patterns.Any(pattern => Matches(pattern, log)))
-            ?? patterns.Select(pattern => pattern.Text)
-                .FirstOrDefault(log => !HasExtension(log) && log != path && RotatedName.IsOf(log, plain));
+        var logs = files.Where(file => HasExtension(file.Path)).Select(file => LogOf(file.Path)).ToHashSet();
+        foreach (var log in files.GroupBy(file => logs.Contains(file.Path) ? file.Path : LogOf(file.Path)))
+        {
+            if (!logs.Contains(log.Key)) continue;
+            // Files that were copied together have lost their times.
+            var hasTimes = log.Max(file => file.Modified) - log.Min(file => file.Modified) > MinuteNanoseconds;
+            yield return
+            [
+                .. log.OrderBy(file => file.Path == log.Key).ThenBy(file => hasTimes ? file.Modified : 0)
+                    .ThenByDescending(file => CounterOf(file.Path)).ThenBy(file => file.Path, StringComparer.Ordinal),
+            ];
+        }
     }
 
-    private static bool Matches(FilePattern pattern, string path) =>
-        pattern.Matches(path) || new FilePattern(pattern.Text.Replace("/**/", "/", StringComparison.Ordinal)).Matches(path);
+    private static int CounterOf(string path) =>
+        Rotation.Match(PlainOf(path)).Groups[1].Value is { Length: <= CounterDigitsMax } text && int.TryParse(text, out var count)
+            ? count
+            : 0;
 }

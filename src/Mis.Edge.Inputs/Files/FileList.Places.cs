@@ -37,12 +37,8 @@ internal sealed partial class FileList
         var denied = new HashSet<string>();
         var paths = pattern.Find(denied).ToList();
         foreach (var path in denied.Where(path => !IsExcluded(path) && !IsExcluded(path + '/'))) Refused.AddDenied(path);
-        // Compressed files are usually rotated logs, so they are read only if the pattern names their extension.
-        var archives = ArchiveNames.HasExtension(pattern.Text) ? 0 : paths.RemoveAll(ArchiveNames.HasExtension);
         // Only at the first search: later a log can be away for a moment, during its rotation.
-        if (!_searched.Add(pattern.Text) || paths.Count > 0 || denied.Count > 0) return paths;
-        if (archives > 0) Refused.TellOnlyArchives(pattern.Text);
-        else Refused.TellNoMatch(pattern.Text);
+        if (_searched.Add(pattern.Text) && paths.Count == 0 && denied.Count == 0) Refused.TellNoMatch(pattern.Text);
         return paths;
     }
 

@@ -23,10 +23,14 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     private readonly Dictionary<FileIdentity, FollowedFile> _files = [];
     private bool _isOrdered = true;
+    private bool _knowsFormerTexts = true;
     private int _spent;
 
     /// <summary>Gets all files.</summary>
     public IReadOnlyCollection<FollowedFile> Files => _files.Values;
+
+    /// <summary>Gets the texts that were read.</summary>
+    public ReadTexts Texts => field ??= new(_files.Values, context.FileGuard);
 
     /// <summary>Gets the paths that are not read.</summary>
     public RefusedFiles Refused { get; } = new(options.Name, context.Logger);
@@ -55,14 +59,20 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             _files[file.Identity] = file;
         }
 
-        _isOrdered = false;
+        foreach (var text in saved.Former ?? []) Texts.Add(text);
+        (_isOrdered, _knowsFormerTexts) = (false, saved.Former is not null);
     }
 
     /// <summary>Returns the position of the input.</summary>
-    public SavedFiles Save() => new(SavedFiles.Current, [.. _files.Values.Where(file => !IsSpent(file)).Select(file =>
-        new SavedFile(
+    public SavedFiles Save()
+    {
+        var isSpent = _files.Values.ToLookup(IsSpent);
+        foreach (var file in isSpent[true]) Texts.Add(file);
+        var files = isSpent[false].Select(file => new SavedFile(
             file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target,
-            file.Owner, file.Origin.Name))]);
+            file.Owner, file.Origin.Name));
+        return new(SavedFiles.Current, [.. files], Texts.Former);
+    }
 
     /// <summary>Looks which files there are.</summary>
     /// <param name="isFirst">Whether the input runs for the first time.</param>
@@ -84,8 +94,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
         foreach (var file in added)
             if (file is { IsRemoved: false, Previous: { } previous }) AddBetween(previous, previous.Modified, file);
+        foreach (var history in ArchiveNames.Histories(added))
+            for (var i = 1; i < history.Length; i++) history[i].Previous ??= history[i - 1];
         var spent = _files.Values.Count(IsSpent);
-        (HasMoved, _spent) = (HasMoved || spent != _spent, spent);
+        (HasMoved, _spent, _knowsFormerTexts) = (HasMoved || spent != _spent || !_knowsFormerTexts, spent, true);
     }
 
     /// <summary>
@@ -94,7 +106,8 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     public void Restart(FollowedFile file)
     {
         var rest = file.Position.Offset == 0 ? null : FindCopy(file); // Every file would fit at offset 0.
-        if (rest is null) CountLoss(file, "was truncated or overwritten");
+        if (rest is null && !file.IsDone) CountLoss(file, "was truncated or overwritten");
+        Texts.Add(file);
         if (rest?.Previous == file) rest = null;
         file.PassOriginTo(rest?.Position == file.Position ? rest : null);
         (file.Position, file.Exhausted, HasMoved) = (FilePosition.Start, null, true);
@@ -107,6 +120,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         file.Dispose();
         file.IsRemoved = true; // A newer file may wait for it.
         _files.Remove(file.Identity);
+        Texts.Add(file);
         HasMoved = true;
     }
 
@@ -158,8 +172,13 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     {
         var (path, pattern, status) = found;
         var file = New(path, pattern, status);
-        if (!isFirst) ContinueOther(file);
-        else if (options.From == FirstRead.End && TryOpen(file, path)) file.Position = FilePosition.At(file.Handle!, status.Length);
+        var isOld = ArchiveNames.HasExtension(path) && !ArchiveNames.HasExtension(pattern);
+        var mayBeCopy = isOld && !_knowsFormerTexts;
+        if (mayBeCopy) Refused.TellPossibleCopy(path);
+        if (!isFirst && !mayBeCopy) ContinueOther(file);
+        else if ((mayBeCopy || options.From == FirstRead.End) && TryOpen(file, path))
+            file.Position = FilePosition.At(file.Handle!, status.Length);
+        if (isOld && isFirst) file.Facts = file.Facts! with { IsBacklog = true }; // Else months of failed logins would count as one attack.
         file.Dispose(); // There can be many. It is opened again for reading.
         _files.Add(file.Identity, file);
         return file;
@@ -255,6 +274,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             file.Position = FilePosition.Start;
         }
 
+        if (file.Position == FilePosition.Start) file.Position = Texts.PositionIn(file);
         file.Previous = _files.Values.Where(other => other.Path == file.Path).MaxBy(other => other.Modified);
     }
 
@@ -265,6 +285,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     private void Update(FollowedFile file, string path, in FileStatus status)
     {
+        if (file.Path != path && file.Handle is null) Texts.Add(file); // It may be deleted, and a compressed file have its number.
         if (file.Path != path) (file.Path, file.Facts) = (path, options.FactsOf(path) with { Years = file.Facts?.Years });
         if (file.Handle is null) file.Measure(status, context.Time);
         file.Missing = null;

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Get.Records;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Microsoft.Win32.SafeHandles;
 
@@ -23,6 +24,10 @@ internal readonly record struct FilePosition(long Offset, string Mark, bool Skip
     /// <summary>Gets the lines after the offset that were already passed on as part of a joined container line.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public JoinedLines Joined { get; init; }
+
+    /// <summary>Gets where the offset is in an envelope of records.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public EnvelopePlace Envelope { get; init; }
 
     /// <summary>Gets how far the compressed data at the offset was read; null if none was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -54,7 +59,12 @@ internal readonly record struct FilePosition(long Offset, string Mark, bool Skip
 /// <summary>How far compressed data was read.</summary>
 /// <param name="Messages">The number of messages that were passed on.</param>
 /// <param name="Mark">Identifies the last of them, so that other contents are noticed.</param>
-internal sealed record ArchivePosition(long Messages, string Mark);
+internal sealed record ArchivePosition(long Messages, string Mark)
+{
+    /// <summary>Gets where they begin in the decompressed text, whose start was read from another file; null at its start.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public FilePosition? From { get; init; }
+}
 
 /// <summary>One file in the saved position of the input.</summary>
 /// <param name="Path">Its path.</param>
@@ -82,7 +92,8 @@ internal sealed record SavedFile(
 /// <summary>The saved position of the input.</summary>
 /// <param name="Version">The version of this form.</param>
 /// <param name="Files">All files.</param>
-internal sealed record SavedFiles(int Version, IReadOnlyList<SavedFile> Files)
+/// <param name="Former">The <see cref="ReadTexts.Former"/>; null in the position of a release that did not keep them.</param>
+internal sealed record SavedFiles(int Version, IReadOnlyList<SavedFile> Files, IReadOnlyList<ReadText>? Former = null)
 {
     /// <summary>The present version.</summary>
     public const int Current = 1;

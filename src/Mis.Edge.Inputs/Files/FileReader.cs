@@ -70,7 +70,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
             : _buffer.AsMemory(0, length);
         var hasMore = length == capacity || !isWhole;
         if (hasMore) end = FileEnd.Open; // The end of the buffer is not that of the file.
-        var place = new LogPlace(isConverted ? ConvertedText.Start : start, position.Skips, position.Joined);
+        var place = new LogPlace(isConverted ? ConvertedText.Start : start, position.Skips, position.Joined, position.Envelope);
         try
         {
             while (!cancel.IsCancellationRequested && _splitter.TryTake(text, place, end, out var part))
@@ -91,6 +91,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
                 file.Position = new(offset, FilePosition.MarkOf(_buffer.AsSpan(at - marked, marked)), place.Skips)
                 {
                     Joined = place.Joined,
+                    Envelope = place.Envelope,
                 };
         }
 

@@ -46,8 +46,8 @@ internal sealed partial class FilesInput : IInput
     public FilesInput(FilesOptions options, InputContext context)
     {
         (_options, _context, _origins) = (options, context, new(options.Name, context));
-        (_reader, _archives) = (new(options, context, _origins), new(options, context, _origins));
         (_files, _saver) = (new(options, context), new(context));
+        (_reader, _archives) = (new(options, context, _origins), new(options, context, _origins, _files.Texts));
     }
 
     public IReadOnlyList<InputCounter> Counters =>
@@ -160,14 +160,6 @@ internal sealed partial class FilesInput : IInput
 
     private async Task<ReadResult> ReadArchiveAsync(FollowedFile file, CancellationToken cancel)
     {
-        if (!file.Form.IsEvtx && ArchiveNames.LogOf(file.Path, _options.Paths) is { } log)
-        {
-            var skipped = FilePosition.At(file.Handle!, file.Length);
-            if (file.Position != skipped) LogCopy(_context.Logger, _options.Name, file.Path.ReplaceLineEndings(" "), Path.GetFileName(log));
-            file.Position = skipped;
-            return ReadResult.AtEnd;
-        }
-
         try
         {
             var isUnchanged = file.Exhausted?.Length == file.Length && file.ReadStamp.Changed == file.Stamp.Changed;
@@ -209,14 +201,12 @@ internal sealed partial class FilesInput : IInput
         file.Exhausted = result == ReadResult.AtEnd ? (length, end) : null;
         if (result == ReadResult.More) return true;
         file.ExhaustedAt = began;
-        _files.HasMoved |= file.IsDone != (end == FileEnd.Final);
-        file.IsDone = end == FileEnd.Final;
+        // Rotation deletes old compressed files, and none of their lines are lost then.
+        var isDone = end == FileEnd.Final || (file.Form is { IsArchive: true, IsEvtx: false } && file.Position.Offset == length);
+        (_files.HasMoved, file.IsDone) = (_files.HasMoved || file.IsDone != isDone, isDone);
         if (file.IsListed && _files.Files.Count > OpenFilesMax) file.Dispose();
         return false;
     }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Input}: skipping {File}: it is a compressed copy of {Log}")]
-    private static partial void LogCopy(ILogger logger, string input, string file, string log);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: cannot read {File}: {Reason}")]
     private static partial void LogFailure(ILogger logger, string input, string file, string reason);

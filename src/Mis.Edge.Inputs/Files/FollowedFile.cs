@@ -72,7 +72,7 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets whether the patterns of the input lead to it. They do not after a rotation.</summary>
     public bool IsListed { get; set; }
 
-    /// <summary>Gets or sets whether it was read to its end a while after its rotation.</summary>
+    /// <summary>Gets or sets whether it was read to its end a while after its rotation, or is compressed and was read whole.</summary>
     public bool IsDone { get; set; }
 
     /// <summary>Gets or sets since when it cannot be found.</summary>

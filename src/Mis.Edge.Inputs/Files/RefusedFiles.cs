@@ -54,8 +54,9 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
     /// <summary>Reports a pattern that finds nothing, because it may be mistyped.</summary>
     public void TellNoMatch(string pattern) => LogNoMatch(logger, input, pattern);
 
-    /// <summary>Reports a pattern that finds only compressed files and does not name their extension.</summary>
-    public void TellOnlyArchives(string pattern) => LogOnlyArchives(logger, input, pattern);
+    /// <summary>Reports a compressed file that was there when the input had kept nothing by which to recognize a copy.</summary>
+    public void TellPossibleCopy(string path) => LogRefused(
+        logger, input, path.ReplaceLineEndings(" "), "it may be a copy of lines that were read before the upgrade. Import it if it is not");
 
     /// <summary>Forgets the paths that were not noted since the last call.</summary>
     public void ForgetOld()
@@ -98,11 +99,6 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: no file matches {Pattern}. Matching files will be read when they appear")]
     private static partial void LogNoMatch(ILogger logger, string input, string pattern);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Input}: {Pattern} matches only compressed files. To read them, end the pattern with their extension, as in *.gz")]
-    private static partial void LogOnlyArchives(ILogger logger, string input, string pattern);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: skipping {File}: {Reason}")]
     private static partial void LogRefused(ILogger logger, string input, string file, string reason);

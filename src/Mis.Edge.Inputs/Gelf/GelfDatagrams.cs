@@ -63,9 +63,12 @@ internal sealed class GelfDatagrams(InputContext context, int messageBytesMax) :
 
     private void Pass(ReadOnlyMemory<byte> payload, IPEndPoint peer)
     {
-        var record = GelfMessage.Read(GelfPayload.Unpack(payload)).CutTo(messageBytesMax);
-        // A copy, because the message may be a small part of what was unpacked, which must not wait for the host.
-        var passing = context.Sink.Message(context.Number, record.Message.ToArray(), peer, record.Facts);
-        if (!passing.IsCompletedSuccessfully) passing.AsTask().GetAwaiter().GetResult(); // The thread belongs to this input.
+        foreach (var record in RecordEnvelope.Split([GelfMessage.Read(GelfPayload.Unpack(payload))]))
+        {
+            var (message, facts) = record.CutTo(messageBytesMax);
+            // A copy, because the message may be a small part of what was unpacked, which must not wait for the host.
+            var passing = context.Sink.Message(context.Number, message.ToArray(), peer, facts);
+            if (!passing.IsCompletedSuccessfully) passing.AsTask().GetAwaiter().GetResult(); // The thread belongs to this input.
+        }
     }
 }

@@ -74,12 +74,13 @@ internal sealed class GelfStreams(InputContext context, int messageBytesMax) : I
     private async ValueTask PassAsync(Sender sender, ReadOnlyMemory<byte> payload)
     {
         if (payload.Span.Trim(" \r\n"u8).IsEmpty) return;
-        var record = GelfMessage.Read(payload).CutTo(messageBytesMax);
-        var facts = sender.Subject.IsEmpty
-            ? record.Facts
-            : (record.Facts ?? new MessageFacts { MayHaveHeader = true }) with { PeerSubject = sender.Subject };
-        // A copy, because the message may be a small part of a large buffer, which must not wait for the host.
-        await context.Sink.Message(context.Number, record.Message.ToArray(), sender.Peer, facts);
+        foreach (var record in RecordEnvelope.Split([GelfMessage.Read(payload)]))
+        {
+            var (message, facts) = record.CutTo(messageBytesMax);
+            if (!sender.Subject.IsEmpty) facts = (facts ?? new MessageFacts { MayHaveHeader = true }) with { PeerSubject = sender.Subject };
+            // A copy, because the message may be a small part of a large buffer, which must not wait for the host.
+            await context.Sink.Message(context.Number, message.ToArray(), sender.Peer, facts);
+        }
     }
 
     /// <summary>A connection with the beginning of its next message.</summary>

@@ -16,10 +16,10 @@ internal sealed class OtlpProtocol : IHttpProtocol
 
     public IReadOnlyList<string> Paths { get; } = ["/v1/logs"];
 
-    public IEnumerable<SentRecord> Read(HttpRequest request, ReadOnlyMemory<byte> body) =>
+    public IEnumerable<SentRecord> Read(HttpRequest request, ReadOnlyMemory<byte> body) => RecordEnvelope.Split(
         Is(request, Json) ? OtlpJson.Read(body)
         : Is(request, Protobuf) ? OtlpProtobuf.Read(body)
-        : throw new RefusedRequestException(Refusal.NotSupported($"Unsupported type {request.ContentType}: use {Protobuf} or {Json}"));
+        : throw new RefusedRequestException(Refusal.NotSupported($"Unsupported type {request.ContentType}: use {Protobuf} or {Json}")));
 
     public Task AcceptAsync(HttpContext context, int count)
     {

@@ -1,10 +1,11 @@
+using Massif.Get.Records;
 using Massif.Get.Tables;
 
 namespace Massif.Mis.Edge.Processing.LogFiles;
 
 /// <summary>
 /// Reads the messages of a log from a stream. It decompresses the log, converts UTF-16, accepts LF, CRLF and CR, joins partial container
-/// lines, converts the rows of tables to JSON, and omits empty lines, byte order marks and NUL holes.
+/// lines, splits envelopes, converts the rows of tables to JSON, and omits empty lines, byte order marks and NUL holes.
 /// </summary>
 public sealed class LineReader : IDisposable
 {
@@ -16,7 +17,7 @@ public sealed class LineReader : IDisposable
 
     private readonly LogStream _text;
     private readonly LogSplitter _splitter;
-    private readonly TableReader _table = new();
+    private readonly string _name;
     private byte[] _buffer = new byte[TextForm.SampleBytes];
     private LogPlace _place;
     private int _length;
@@ -31,8 +32,8 @@ public sealed class LineReader : IDisposable
     {
     }
 
-    internal LineReader(Stream input, int bytesMax, string name, LineRule? lines) =>
-        (_text, _splitter) = (new(input, name), new(bytesMax, lines, WindowBytes));
+    internal LineReader(Stream input, int bytesMax, string name, LineRule? lines, LogPlace start = default) =>
+        (_text, _splitter, _name, _place) = (new(input, name), new(bytesMax, lines, WindowBytes), name, start);
 
     /// <summary>Gets how many bytes of text were read.</summary>
     public long Bytes { get; private set; }
@@ -42,6 +43,9 @@ public sealed class LineReader : IDisposable
 
     /// <summary>Gets whether the log is an EVTX file, whose damage is thrown only after its readable records.</summary>
     public bool IsEvtx => _text.IsEvtx;
+
+    /// <summary>Gets what the header of the log has declared.</summary>
+    internal TableReader Table { get; init; } = new();
 
     /// <summary>Gets whether <see cref="Fill"/> has reached the end of the log.</summary>
     internal bool HasEnded { get; private set; }
@@ -72,10 +76,13 @@ public sealed class LineReader : IDisposable
         var end = HasEnded ? FileEnd.Final : FileEnd.Open;
         while (line.IsEmpty && _isCrOnly is not null && _splitter.TryTake(_buffer.AsMemory(0, _length), _place, end, out var part))
         {
-            line = _table.Read(part.Message);
+            line = Table.Read(part.Message);
             _place = part.Next;
+            if (HasEnded && _place.Envelope.Depth > 0 && _place.At == _length) line = default;
         }
 
+        if (line.IsEmpty && HasEnded && _place.Envelope.Section is EnvelopeSection.List or EnvelopeSection.BareList)
+            throw new LogFileException(_name, "is truncated: it ends inside its list of records");
         return !line.IsEmpty;
     }
 

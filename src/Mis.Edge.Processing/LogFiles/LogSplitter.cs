@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using Massif.Get.Records;
 
 namespace Massif.Mis.Edge.Processing.LogFiles;
 
@@ -22,7 +23,8 @@ internal readonly record struct JoinedLines(int Stdout, int Stderr)
 /// <param name="At">Where the next part begins.</param>
 /// <param name="Skips">Whether that is inside a message that was cut.</param>
 /// <param name="Joined">The lines after it that were already joined.</param>
-internal readonly record struct LogPlace(int At, bool Skips, JoinedLines Joined);
+/// <param name="Envelope">Where it is in an envelope of records.</param>
+internal readonly record struct LogPlace(int At, bool Skips, JoinedLines Joined, EnvelopePlace Envelope = default);
 
 /// <summary>A part of the text of a log.</summary>
 /// <param name="Message">Its message, valid until the next part is taken; empty if it has none.</param>
@@ -37,7 +39,7 @@ internal readonly record struct LogPart(ReadOnlyMemory<byte> Message, LogPlace N
     public bool IsInterleaved { get; init; }
 }
 
-/// <summary>Splits the text of a log into messages, and joins the lines of container logs for each stream.</summary>
+/// <summary>Splits the text of a log into messages and envelopes into records, and joins the lines of each container stream.</summary>
 /// <remarks>
 /// It looks ahead for the rest of a container's message, and skips those lines when it reaches them. So a <see cref="LogPlace"/> is all
 /// that has to be saved, even if stdout and stderr are interleaved.
@@ -65,6 +67,17 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
     {
         (part, AwaitsRest, Continuations) = (default, false, 0);
         var bytes = text.Span;
+        if (!place.Skips)
+        {
+            if (!EnvelopeCutter.TryTake(bytes[place.At..], place.Envelope, bytesMax, end == FileEnd.Final, out var record)) return false;
+            if (record != default)
+            {
+                var after = place with { At = place.At + record.End, Envelope = record.Next };
+                part = new(text.Slice(place.At, record.Length), after, place.Envelope.Depth > 0 ? record.End : 0);
+                return true;
+            }
+        }
+
         if (!place.Skips && ContainerLine.CanStart(bytes[place.At..]))
         {
             var isWindowFull = bytes.Length - place.At >= windowBytes;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Text;
 using Massif.Events;
 using Massif.Get.Records;
 using Massif.Reb.Protocol;
@@ -61,6 +62,9 @@ public sealed class EventPipeline
 
     /// <summary>Gets whether a step can hide lines from some readers: it makes them anonymous, or gives them a channel.</summary>
     public bool Hides => Array.Exists(_stages, stage => stage.Step is AnonymiseStep or ChannelStep);
+
+    /// <summary>Gets whether a step gives events a channel.</summary>
+    public bool HasChannels => Array.Exists(_stages, stage => stage.Step is ChannelStep);
 
     /// <summary>Gets when <see cref="TryRelease"/> has an event; null if no step keeps one.</summary>
     public Instant? NextRelease
@@ -134,6 +138,36 @@ public sealed class EventPipeline
             _seen.Set(draft);
             if (options.If?.Holds(_seen.View) != false) step.Take(draft, _seen.View, new(now, IsAwaited: false));
         }
+    }
+
+    /// <summary>Gives an event that is known only in part the channel that the whole one got. It counts and keeps nothing.</summary>
+    /// <param name="draft">The event. If it lacks a label, the whole one may still have had it.</param>
+    /// <param name="isKnown">Returns whether it has the right value in a field.</param>
+    /// <returns>False if the channel can depend on something else.</returns>
+    public bool TryChooseChannel(EventDraft draft, Func<EventField, bool> isKnown)
+    {
+        var (isChosen, areValuesRight) = (true, true);
+        foreach (var (options, step, _) in _stages)
+        {
+            if (step is not (ChannelStep or TagStep or LabelStep or GeoIpStep or AnonymiseStep)) continue;
+            _seen.Set(draft);
+            if (options.If is { } condition && !(areValuesRight && condition.Fields.All(IsRight)))
+            {
+                isChosen &= step is not ChannelStep;
+                areValuesRight &= step is ChannelStep;
+            }
+            else if (options.If?.Holds(_seen.View) != false)
+            {
+                step.Take(draft, _seen.View, default);
+                isChosen |= step is ChannelStep;
+            }
+        }
+
+        return isChosen;
+
+        bool IsRight(string name) => FieldNames.TryParse(name, out var field)
+            ? isKnown(field) && (isChosen || field != EventField.Channel)
+            : _seen.View.Attributes.Find(Encoding.UTF8.GetBytes(name.Replace("labels.", "", StringComparison.Ordinal)));
     }
 
     private PipelineResult Run(EventDraft draft, int first, Arrival arrival)

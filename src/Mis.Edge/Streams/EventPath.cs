@@ -37,6 +37,7 @@ internal sealed class EventPath
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
     private readonly PublishedEvents _published;
+    private readonly AlertChannels _alerts;
     private readonly EventDraft _draft = new();
     private readonly EncodedEvent _event = new(); // The event of the draft.
     private readonly WaitingMessages? _waiting; // Null without access points.
@@ -70,6 +71,7 @@ internal sealed class EventPath
         OnRoutingChanged();
         _internal = new(parts.Domain[parts.Self].Id);
         _published = new(_streams, _sources, _owner.Probes, (in trusted, time, in now) => AddAlerts(_owner, trusted, time, now));
+        _alerts = new(sources);
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
@@ -192,6 +194,12 @@ internal sealed class EventPath
         var receipt = ReceiptOf(state, Tenants.Of(state.Options.Tenant), sender, now);
         if (input.Mark.IsSet && !Repeats.TryAdmit(state, state.Options.Tenant, input.Mark, out receipt.Mark)) return;
         var text = state.Limit(input, out var isCut);
+        if (MessageRecords.Split(text, isCut, input.Known) is [.. var others, var last])
+        {
+            foreach (var one in others) Take(one, EventFlags.None, isCut: false, receipt with { Mark = default }, isSameReceipt: false);
+            text = last; // The mark covers all records, so the last one has it.
+        }
+
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }
 
@@ -369,7 +377,7 @@ internal sealed class EventPath
     /// <summary>Makes the event that an input of this edge would have made. False if the message has another form.</summary>
     private bool TryTakeOfAgent(in MessageFrame frame, in Receipt connection)
     {
-        if (!AgentMessage.TryRead(frame.Bytes, out var text, out var known)) return false;
+        if (!AgentMessage.TryRead(SecretMask.Apply(frame.Bytes), out var text, out var known)) return false;
         var isCut = (frame.Flags & EventFlags.Truncated) != 0;
         if (known.Report is not null)
         {
@@ -385,6 +393,7 @@ internal sealed class EventPath
             {
                 _draft.Flags |= frame.Flags;
                 if (_draft.Dataset != Datasets.Massif) ForbiddenFields.Enforce(_draft, connection.Context);
+                if (_draft.Dataset != Datasets.Massif && Pipeline is { } steps) _alerts.Choose(_draft, known, connection.Context, steps);
                 PassReport(connection, isCut);
                 return true;
             }
@@ -403,7 +412,6 @@ internal sealed class EventPath
         var (input, now) = (_inputs[receipt.Input], receipt.Now);
         input.Count(isCut);
         _events.Add();
-        if (_draft.Dataset != Datasets.Massif) Pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
         Pipeline?.Anonymise(_draft);
         Placer.AddOfMessage(receipt.Tenant, _draft, input, receipt.Mark, _trusted.Nanoseconds, now);
     }

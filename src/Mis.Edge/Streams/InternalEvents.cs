@@ -2,6 +2,7 @@ using System.Text;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 
 namespace Massif.Mis.Edge;
 
@@ -17,7 +18,7 @@ internal sealed class InternalEvents(string edge)
 
     public void Fill(EventDraft draft, EventWord action, string message, in TrustedTime trusted)
     {
-        draft.Reset(Encoding.UTF8.GetBytes($"massif {edge}: {message}"));
+        draft.Reset(SecretMask.Apply(Encoding.UTF8.GetBytes($"massif {edge}: {message}")));
         (draft.TimeObserved, draft.Quality, draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
         if (trusted.ClockStep) draft.Flags |= EventFlags.ClockStep;
         draft.Facility = FacilitySyslog;
@@ -27,7 +28,7 @@ internal sealed class InternalEvents(string edge)
             (EventCategory.Host, action, Datasets.Massif, EventParser.Internal);
         draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(edge));
         draft.SetText(EventField.App, "massif"u8);
-        draft.SetText(EventField.Message, Encoding.UTF8.GetBytes(message));
+        draft.SetText(EventField.Message, SecretMask.Apply(Encoding.UTF8.GetBytes(message)));
     }
 
     /// <summary>Makes the event of a signed record. No sender can imitate it, because no line gets the parser <c>internal</c>.</summary>

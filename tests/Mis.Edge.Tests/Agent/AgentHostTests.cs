@@ -153,14 +153,19 @@ public sealed class AgentHostTests
     }
 
     [Theory]
-    [InlineData("host.name == web-1", "staff")]
-    [InlineData("event.dataset == sshd", "events")]
-    [InlineData("event.dataset == massif.probe and rule.name == login-after-guessing", "staff")]
-    public void An_alert_shows_no_line_that_may_be_in_another_channel(string condition, string channel)
+    [InlineData("{channel: staff, if: host.name == web-1}", "staff")]
+    [InlineData("{channel: staff, if: event.dataset == sshd}", "staff")]
+    [InlineData("{channel: staff, if: event.dataset != sshd}", "events")]
+    [InlineData("{tag: login, if: event.dataset == sshd}, {channel: staff, if: tags has login}", "staff")]
+    [InlineData("{channel: staff, if: labels.file == auth.log}", "0-unknown")]
+    [InlineData("{tag: login, if: labels.file == auth.log}, {channel: staff, if: tags has login}", "0-unknown")]
+    [InlineData("{channel: other, if: labels.file == auth.log}, {channel: staff, if: user.name == alice}", "staff")]
+    public void An_alert_is_in_the_channel_of_its_line_or_in_none_that_a_reader_can_be_given(string steps, string channel)
     {
-        using var both = new AgentAndEdge("probes: [login-after-guessing]", $"pipeline: [{{channel: staff, if: {condition}}}]");
+        using var both = new AgentAndEdge("probes: [login-after-guessing]", $"pipeline: [{steps}]");
         Guess(both);
         var alert = Assert.Single(both.Deliver(), IsAlert);
+        Assert.Equal(channel != "0-unknown", Domain.DomainNames.IsValid(channel));
         Assert.Equal((channel, null), (Of(alert, "massif.channel"), Of(alert, "labels.last_line")));
         Assert.DoesNotContain("password for", alert.GetRawText(), StringComparison.Ordinal);
         Assert.Equal("alice", Of(alert, "user.name"));

@@ -5,6 +5,7 @@ namespace Massif.Get.Framing.Relp;
 /// <summary>Cuts the byte stream of a RELP session into syslog messages.</summary>
 /// <remarks>
 /// A message that is incomplete when the connection ends is no event, because the sender has no answer for it and sends it again.
+/// An envelope gives one message for each record, and one above the limit does so while it arrives.
 /// </remarks>
 /// <param name="frameMax">Most bytes of data in a frame. A longer one ends the session.</param>
 /// <param name="messageMax">Largest message in bytes; a longer one is cut there and flagged.</param>
@@ -15,6 +16,7 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     private readonly ReceivedBytes _received = new();
     private int _partial; // Bytes of the message that is not complete yet.
     private bool _isCut;
+    private MessageRecords? _records; // Of that message.
 
     /// <summary>Gets why the session must end.</summary>
     public RelpFault Fault => _reader.Fault;
@@ -38,10 +40,10 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     public long DiscardedBytes { get; private set; }
 
     /// <inheritdoc />
-    public int BufferedBytes => _received.Count;
+    public int BufferedBytes => _received.Count + (_records?.BufferedBytes ?? 0);
 
     /// <inheritdoc />
-    public int CapacityBytes => _received.Capacity;
+    public int CapacityBytes => _received.Capacity + (_records?.CapacityBytes ?? 0);
 
     /// <inheritdoc />
     public long Frames { get; private set; }
@@ -74,28 +76,62 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     }
 
     /// <inheritdoc />
-    public void Compact() => _received.Compact();
+    public void Compact()
+    {
+        _received.Compact();
+        _records?.Compact();
+    }
 
     /// <inheritdoc />
     public void End()
     {
-        DiscardedBytes += _partial;
+        DiscardedBytes += _partial + (_records?.BufferedBytes ?? 0);
         _received.DropLast(_partial);
-        _partial = 0;
+        (_partial, _records) = (0, null);
     }
 
     private void Append(ReadOnlySpan<byte> data)
     {
-        var kept = data[..Math.Min(data.Length, messageMax - _partial)];
-        _isCut |= kept.Length < data.Length;
-        DiscardedBytes += data.Length - kept.Length;
-        _received.Add(kept);
-        _partial += kept.Length;
+        if (_records is null)
+        {
+            var kept = data[..Math.Min(data.Length, messageMax - _partial)];
+            _received.Add(kept);
+            _partial += kept.Length;
+            data = data[kept.Length..];
+            if (data.IsEmpty) return;
+            if (!_isCut) OpenEnvelope(isWhole: false);
+            _isCut = true;
+        }
+
+        if (_records is null) DiscardedBytes += data.Length;
+        else _records.Push(data);
+        TakeRecords();
     }
 
     private void EndMessage()
     {
-        _messages.Enqueue((_partial, _isCut, _reader.Mark));
-        (_partial, _isCut) = (0, false);
+        if (!_isCut) OpenEnvelope(isWhole: true);
+        if (_records is null) _messages.Enqueue((_partial, _isCut, _reader.Mark));
+        _records?.End();
+        TakeRecords();
+        DiscardedBytes += _records?.DiscardedBytes ?? 0;
+        (_partial, _isCut, _records) = (0, false, null);
+    }
+
+    private void OpenEnvelope(bool isWhole)
+    {
+        _records = MessageRecords.Open(_received.Span[^_partial..], isWhole, messageMax, mayHaveHeader: !_reader.IsAgent);
+        if (_records is null) return;
+        _received.DropLast(_partial);
+        _partial = 0;
+    }
+
+    private void TakeRecords()
+    {
+        while (_records is not null && _records.TryRead(out var record))
+        {
+            _received.Add(record.Bytes);
+            _messages.Enqueue((record.Bytes.Length, record.Flags.HasFlag(EventFlags.Truncated), default));
+        }
     }
 }

@@ -27,6 +27,9 @@ internal sealed class LogStream(Stream input, string name) : ReadOnlyStream
     /// <inheritdoc cref="LineReader.KeepsOrder"/>
     public bool KeepsOrder { get; set; }
 
+    /// <summary>Gets whether it only decompresses, and so returns the bytes of the file from which the log was made.</summary>
+    public bool OnlyDecompresses { get; init; }
+
     public bool IsEvtx => _text is EvtxLines;
 
     public override int Read(Span<byte> buffer)
@@ -71,6 +74,7 @@ internal sealed class LogStream(Stream input, string name) : ReadOnlyStream
             source = Own(new PeekStream(Own(new Layer(format, source, _file, name))));
         }
 
+        if (OnlyDecompresses) return source;
         if (Head(source).StartsWith(EvtxHeader.Magic))
             return Own(new EvtxLines(source, source == _file ? _seekable : null, name, KeepsOrder));
         source.SkipZeros(2);

@@ -89,20 +89,6 @@ public sealed class FileFormTests : IDisposable
         Assert.Equal([.. lines, "appended"], _sink.Texts);
     }
 
-    [Theory]
-    [InlineData("app.log*", "app.log.2.gz")]
-    [InlineData("app.log *.gz", "app.log.2.gz")]
-    [InlineData("app.log*", "app.log.2")]
-    [InlineData("*.log *.gz", "app.log.gz")]
-    [InlineData("**/app.log *.gz", "app-20261201.log.gz")]
-    public async Task A_compressed_copy_of_a_followed_log_is_not_read(string patterns, string copy)
-    {
-        Append(copy, PackedLogs.GzipOf("again\n"));
-        Append("other", Convert.FromBase64String(PackedLogs.Xz)); // Archives are read in the order of the patterns.
-        await using (Start([.. patterns.Split(' '), "other"])) await AdvanceUntilAsync(() => _sink.Messages.Count >= 2);
-        Assert.Equal(["one", "two"], _sink.Texts);
-    }
-
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     private static byte[] Cri(params string[] lines) => Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => $"{Time} {line}\n")));
