@@ -63,6 +63,6 @@ internal sealed class BackupSearch(IErasableBackup backup, string tenant)
         && Rfc3339.TryParse(found.GetProperty("event.created").GetString()!, out var arrival)
             ? new(
                 id, found.GetProperty(ErasureApi.PositionField).GetUInt64(),
-                ErasedEvents.NameOf(found.GetProperty("massif.channel").GetString()!), arrival)
+                ErasedEvents.NameOf(found.GetProperty("massif.channel").GetString()!), arrival, arrival)
             : throw new BackupException("it has a malformed event");
 }
