@@ -4429,7 +4429,7 @@ components:
           description: Its size, including the files on members.
         limit_bytes:
           type: integer
-          description: Its size limit.
+          description: Its size limit; 0 if it has none.
         evicted_events:
           type: integer
           description: The number of events that a size limit has deleted within their retention, since the archive was opened.
@@ -4445,8 +4445,8 @@ components:
           description: The agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.
         held_bytes:
           type: integer
-          description: The size of the files that only legal holds keep from expiry or eviction. Absent if none, and in a
-            tenant.
+          description: The size of the files that only legal holds or open cases keep from expiry or eviction. Absent if none,
+            and in a tenant.
         forecasts:
           type: array
           items:
@@ -4592,6 +4592,12 @@ components:
         count:
           type: integer
           description: How many events it found when it was attached.
+        first:
+          type: integer
+          description: When its earliest event arrived, in nanoseconds since 1970 UTC. Absent before feature level 5.
+        last:
+          type: integer
+          description: When its latest event arrived. While the case is open, the archives keep that period.
     CaseEntry:
       type: object
       description: One decision about an incident.
@@ -7512,7 +7518,7 @@ components:
           description: The channel that has this limit. Absent for the limit of the whole archive.
         limit_bytes:
           type: integer
-          description: The limit.
+          description: The limit; 0 if there is none.
         needed_bytes:
           type: integer
           description: The size that the configured retention needs.
@@ -7536,7 +7542,11 @@ components:
           description: The seconds since then.
         disk_shortfall_bytes:
           type: integer
-          description: By how much the disks are too small for the stores at their limits and the ledger's growth, or 0.
+          description: By how much the disks are too small for the retention, the size limits and the ledger's growth, or
+            0.
+        low_disk:
+          type: string
+          description: Which disk is running out of space or inodes. Absent if none is.
         ledger_bytes:
           type: integer
           description: The size of the ledger, including its seals. Absent without a ledger.
@@ -7550,7 +7560,7 @@ components:
           type: array
           items:
             type: string
-          description: Up to 64 tenants whose intake waits, because legal holds leave no room. Absent if there are none.
+          description: Up to 64 tenants whose intake waits, because their archives have no room. Absent if there are none.
         keeps:
           $ref: '#/components/schemas/DomainArchive'
           description: The effective retention and store, with only the current key. Absent without an archive, and before

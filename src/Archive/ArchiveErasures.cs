@@ -39,7 +39,7 @@ public sealed class ArchiveErasures : IFileHost
         Known = new(options.Directory);
         Blocks = new(Known, () => ArchiveFiles.CreatePacker(options));
         _eraser = new(this, Known, Blocks, options.Directory, options.Time);
-        _eraser.DeleteAbandoned();
+        if (files.WriteError is null) _eraser.DeleteAbandoned();
     }
 
     /// <summary>Gets the erased events.</summary>
@@ -64,7 +64,7 @@ public sealed class ArchiveErasures : IFileHost
 
     bool IFileHost.PacksFirst => _archive.Options.Cold is not null;
 
-    long IFileHost.Room => _archive.Options.Space().Room;
+    long IFileHost.Room => _archive.Options.Space().SpareBytes;
 
     internal KnownErasures Known { get; }
 
@@ -74,7 +74,7 @@ public sealed class ArchiveErasures : IFileHost
 
     /// <summary>Replaces the erased events, and stores them. No search or copy that begins afterward has them.</summary>
     /// <param name="erased">All events that the ledger has redacted. Repeating the same instance costs nothing.</param>
-    /// <exception cref="IOException">The disk cannot be written. The events are hidden nevertheless.</exception>
+    /// <remarks>If the disk cannot be written, the events are hidden nevertheless, and the next call stores them.</remarks>
     public void Set(ErasedSet erased)
     {
         ArgumentNullException.ThrowIfNull(erased);
@@ -82,8 +82,15 @@ public sealed class ArchiveErasures : IFileHost
         var from = FirstNeeded;
         if (_given != (erased, from) && Known.Set(erased.Between(from, ulong.MaxValue))) _cache.Clear();
         _given = (erased, from);
-        Known.SaveSet();
-        if (!Known.Withheld.IsEmpty && erased.Includes(Known.Withheld)) Known.Withhold(ErasedSet.Empty);
+        try
+        {
+            Known.SaveSet();
+            if (!Known.Withheld.IsEmpty && erased.Includes(Known.Withheld)) Known.Withhold(ErasedSet.Empty);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            _error = failure.Message; // After a restart, a core searches only once it has set them again.
+        }
     }
 
     /// <summary>Hides events from searches before a restore uploads them, until they are erased.</summary>
@@ -119,7 +126,7 @@ public sealed class ArchiveErasures : IFileHost
     {
         CloseReplaced();
         var erased = Known.Current;
-        if (erased.IsEmpty) return false;
+        if (erased.IsEmpty || _archive.IsFrozen) return false;
         try
         {
             var hasWorked = _eraser.Step(erased, cancel);
@@ -181,6 +188,7 @@ public sealed class ArchiveErasures : IFileHost
     {
         using var scope = _setting.EnterScope();
         Set(Current.Between(0, position));
+        Known.SaveSet();
         ReplaceWithheld(Withheld.Between(0, position));
     }
 

@@ -20,6 +20,7 @@ internal sealed class ArchiveFiles : IDisposable
     private readonly SegmentBuilds _builds;
     private readonly List<ArchiveFile> _packed;
     private readonly List<BlockFile> _fresh;
+    private volatile string? _writeError;
 
     /// <summary>Opens the files, and repairs what a crash has left.</summary>
     /// <exception cref="IOException">The directory cannot be used, or another version wrote it.</exception>
@@ -38,9 +39,18 @@ internal sealed class ArchiveFiles : IDisposable
         var unpacked = _fresh.Find(file => file.Blocks.Count > 0)?.First;
         foreach (var files in packed.GroupBy(file => file.Channel)) Repair(files.MaxBy(file => file.First)!, unpacked);
         _packed = [.. packed.Concat<ArchiveFile>(Catalog.Files.Values).OrderBy(file => file.First)];
-        Remove([.. All.Where(file => file.Blocks.Count == 0)]);
+        WriteError = packed.Concat(_fresh).Select(file => file.WriteError).FirstOrDefault(error => error is not null);
+        List<ArchiveFile> empty = [.. All.Where(file => file.Blocks.Count == 0)];
+        if (WriteError is null) Remove(empty);
+        else Unlist(empty);
         Open = _fresh.LastOrDefault();
     }
+
+    /// <summary>Gets or sets why they may only be read until they are opened again; null if they can change. For any thread.</summary>
+    public string? WriteError { get => _writeError; set => _writeError = value; }
+
+    /// <summary>Gets whether packing has failed halfway, so that searches must keep the list of blocks that they have.</summary>
+    public bool HasDuplicates { get; private set; }
 
     /// <summary>Gets the catalog of the files on members.</summary>
     public Catalog Catalog { get; }
@@ -94,12 +104,19 @@ internal sealed class ArchiveFiles : IDisposable
         .Where(file => file.Channel == channel && file.First <= last && file.Last >= first).SelectMany(file => file.Blocks)
         .Where(block => block.Head.First <= last && block.Head.Last >= first);
 
+    /// <summary>Fails if there is a <see cref="WriteError"/>.</summary>
+    public void RequireWritable()
+    {
+        if (WriteError is { } error) throw new IOException(error);
+    }
+
     /// <summary>Closes the open file.</summary>
     public void Close() => Open = null;
 
     /// <summary>Appends a new block that begins at a position.</summary>
     public void Append(ulong first, byte[] block)
     {
+        RequireWritable();
         if (Open is null) _fresh.Add(Open = BlockFile.Create(_options.Directory, first));
         if (_options.Group is { } group) group.Append(_options.Directory, Open, block);
         else Open.Append(block);
@@ -124,9 +141,19 @@ internal sealed class ArchiveFiles : IDisposable
         damaged.ForEach(onDamaged);
         if (damaged.Count > 0) built = null;
         var packer = _packer.Take() ?? CreatePacker(_options);
-        AppendPacked(fresh, built ?? Compaction.Pack(fresh, _splitter ?? CreateSplitter(), packer, damaged));
-        _packer.Return(packer);
-        Remove([fresh]);
+        try
+        {
+            AppendPacked(fresh, built ?? Compaction.Pack(fresh, _splitter ?? CreateSplitter(), packer, damaged));
+            _packer.Return(packer);
+            Remove([fresh]);
+        }
+        catch (Exception failure)
+        {
+            // Some blocks are now listed twice, which only opening the files repairs.
+            (WriteError, HasDuplicates) = (failure.Message, true);
+            throw;
+        }
+
         foreach (var head in damaged)
             foreach (var block in _packed.SelectMany(file => file.Blocks).Where(block => block.Head == head))
                 block.File.MarkDamaged(block.Offset);

@@ -140,6 +140,7 @@ public sealed class ArchiveRepair
         var (channels, _, last) = patch.Span;
         lock (_gate)
         {
+            _files.RequireWritable();
             var replaced = patch.Replaces is [var first, ..] ? first.File : null;
             if (replaced is { IsRemoved: true }) return false;
             if (patch.Adoptions < _files.Adoptions || (replaced is ColdFile cold && !_files.Cold.Contains(cold.Entry))) return false;

@@ -287,6 +287,9 @@ public sealed class ArchiveView
         return blocks.Count == entry.Blocks && blocks.Sum(block => block.Head.TotalLength) == entry.BlockBytes ? blocks : null;
     }
 
+    /// <summary>Returns bounds of the own times in an object, as far as they are known without reading.</summary>
+    internal TimeBounds OwnTimesOf(ColdObject entry) => _reader?.OwnTimes.Of(entry.Hash) ?? TimeBounds.All;
+
     /// <summary>Returns the cold blocks of the shared channels at some positions, newest first. It opens objects as it goes.</summary>
     internal IEnumerable<ArchiveBlock> SharedColdBlocks(ulong first, ulong last) => Cold.Find(ChannelSplitter.Others, first, last)
         .SelectMany(entry => WithCold([], [entry]).Reverse()).Where(block => block.Head.First <= last);
@@ -335,7 +338,7 @@ public sealed class ArchiveView
         var entries = question.Clock == EventClock.Arrival
             ? Cold.FindEvents(first, question.Last, question.Since, question.Until)
             : Cold.FindEvents(first, question.Last);
-        return entries.Where(entry => ownTimes.Overlaps(_reader?.OwnTimes.Of(entry.Hash) ?? TimeBounds.All));
+        return entries.Where(entry => ownTimes.Overlaps(OwnTimesOf(entry)));
     }
 
     private bool IsWrittenOffAndFalse(ColdObject entry) =>

@@ -6,6 +6,8 @@ namespace Massif.Archive;
 /// <summary>Changes the cold catalog of an archive in step with its files and channels. The caller holds the archive's lock.</summary>
 internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Retention retention)
 {
+    private readonly DatedObjects _dated = new(files.ColdReader);
+
     /// <summary>Gets whether the last <see cref="Expire"/> has stopped until the legal holds are confirmed.</summary>
     public bool AwaitsHolds { get; private set; }
 
@@ -65,6 +67,17 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
         files.Adoptions++;
     }
 
+    /// <summary>Searches the expired objects for events that holds keep by their own time. It must not hold the archive's lock.</summary>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public void Examine(ColdCatalog catalog, DateTimeOffset now, CancellationToken cancel) => _dated.Examine(
+        from channel in catalog.Channels
+        let own = retention.Held.Of(channel, retention.Held.Current)
+        where own.Count > 0
+        from entry in ListDue(catalog, channel, own, now)
+        from hold in own
+        select (entry, hold),
+        cancel);
+
     /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks.</summary>
     public void Expire(DateTimeOffset now, FutureObjects future)
     {
@@ -92,14 +105,33 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     private long CutoffOf(string channel, DateTimeOffset now) =>
         Retention.TimeOf(retention.Cutoff(now, retention.DaysOf(channel)));
 
+    /// <summary>Returns the objects beyond their retention that no hold keeps by their arrival, newest first.</summary>
+    private IEnumerable<ColdObject> ListDue(ColdCatalog catalog, string channel, List<HeldPeriod> own, DateTimeOffset now)
+    {
+        var cutoff = CutoffOf(channel, now);
+        return catalog.Find(channel, 0, ulong.MaxValue, page => page.Oldest < cutoff && !IsHeldEntirely(page))
+            .Where(entry => entry.Ordered < cutoff && !own.Exists(hold => hold.Keeps(entry.Earliest, entry.Ordered)));
+
+        // Such a page is not read, so that a long hold costs nothing here.
+        bool IsHeldEntirely(CatalogPage page) => own.Exists(hold => hold.Keeps(page.Newest, page.Oldest));
+    }
+
+    private bool MayBeDated(ColdObject entry, List<HeldPeriod> own) => own.Exists(hold => _dated.MayHave(entry, hold));
+
+    /// <summary>Returns the first position of a due object that a hold may keep by an own time; the greatest number for none.</summary>
+    private ulong FindFirstDated(string channel, List<HeldPeriod> own, DateTimeOffset now) => own.Count == 0
+        ? ulong.MaxValue
+        : ListDue(files.Cold, channel, own, now).LastOrDefault(entry => MayBeDated(entry, own))?.First ?? ulong.MaxValue;
+
     /// <summary>Removes those that precede all holds and local files. Returns false if it must wait for the holds.</summary>
     private bool TryExpireOldest(string channel, IReadOnlyList<HeldPeriod> holds, DateTimeOffset now, FutureObjects future)
     {
-        var cutoff = retention.Held.Of(channel, holds).Select(hold => Retention.TimeOf(hold.KeptSince))
-            .Append(CutoffOf(channel, now)).Min();
+        var own = retention.Held.Of(channel, holds);
+        var cutoff = own.Select(hold => Retention.TimeOf(hold.KeptSince)).Append(CutoffOf(channel, now)).Min();
         var local = files.Packed.FirstOrDefault(file => file.Channel == channel)?.First ?? ulong.MaxValue;
-        var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
-            .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
+        var kept = Math.Min(local, FindFirstDated(channel, own, now));
+        var old = files.Cold.Find(channel, 0, kept, page => page.Oldest < cutoff)
+            .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < kept);
         if (old is null) return true;
         if (!retention.Held.Confirm(holds)) return false;
         var present = Retention.TimeOf(now);
@@ -112,26 +144,23 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
         return true;
     }
 
-    /// <summary>Removes those after the end of a hold, which leaves holes. Returns false if it must wait for the holds.</summary>
+    /// <summary>Removes those that follow held ones, which leaves holes. Returns false if it must wait for the holds.</summary>
     private bool TryExpireAfterHolds(string channel, IReadOnlyList<HeldPeriod> holds, DateTimeOffset now)
     {
         var own = retention.Held.Of(channel, holds);
-        if (!own.Exists(hold => hold.Until is not null)) return true;
-        var (start, cutoff) = (own.Min(hold => Retention.TimeOf(hold.KeptSince)), CutoffOf(channel, now));
+        if (own.Count == 0) return true;
+        var (start, firstDated) = (own.Min(hold => Retention.TimeOf(hold.KeptSince)), FindFirstDated(channel, own, now));
         var local = new PositionSet(ArchiveFiles.RunsOf(files.PackedOf(channel)));
         var expired = new PositionSet(
-            from entry in files.Cold.Find(channel, 0, ulong.MaxValue, page => page.Oldest < cutoff && !IsHeldEntirely(page))
-            where entry.Ordered >= start && entry.Ordered < cutoff && local.RunUpTo(entry.Last).Last < entry.First
-            where !own.Exists(hold => hold.Keeps(entry.Earliest, entry.Ordered))
+            from entry in ListDue(files.Cold, channel, own, now)
+            where (entry.Ordered >= start || entry.First > firstDated) && local.RunUpTo(entry.Last).Last < entry.First
+            where !MayBeDated(entry, own)
             select new ColdRun(entry.First, entry.Last));
         if (expired.Runs.Count == 0) return true;
         if (!retention.Held.Confirm(holds)) return false;
         starts.Expire(channel, expired.Runs, RemainingOf);
         foreach (var run in expired.Runs) files.ChangeCold(channel, run);
         return true;
-
-        // Such a page is not read, so that a long hold costs nothing here.
-        bool IsHeldEntirely(CatalogPage page) => own.Exists(hold => hold.Keeps(page.Newest, page.Oldest));
 
         PositionSet RemainingOf(string name) => new(ArchiveFiles.RunsOf(files.PackedOf(name)).Concat(
             files.Cold.RunsOf(name).SelectMany(run => name == channel ? expired.Lacking(run.First, run.Last) : [run])));

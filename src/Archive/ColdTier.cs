@@ -450,6 +450,7 @@ public sealed class ColdTier : IColdHost
 
     private bool Expire(DateTimeOffset now, CancellationToken cancel)
     {
+        _history.Examine(_archive.View.Cold, now, cancel);
         _archive.Change(() => _history.Expire(now, _future));
         return false;
     }

@@ -39,7 +39,7 @@ public sealed class EventArchive : IDisposable
     private readonly Retention _retention;
     private readonly ArchiveFiles _files;
     private readonly ChannelStarts _starts;
-    private readonly BlockCache _cache;
+    private readonly SearchDispatcher _dispatcher;
     private readonly Offloader? _offloader;
     private readonly SegmentCutter? _cutter;
     private readonly ColdHistory _history;
@@ -61,7 +61,8 @@ public sealed class EventArchive : IDisposable
         _options = options;
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(options.Directory);
         else Directory.CreateDirectory(options.Directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        _cache = options.Group?.Cache ?? new(options.CacheBytes);
+        var cache = options.Group?.Cache ?? new(options.CacheBytes);
+        _dispatcher = new(options, () => View, Searches, cache);
         _block = new() { KeepsBuffer = options.Group is null };
         _retention = new(options);
         _files = new(options, _retention);
@@ -72,7 +73,7 @@ public sealed class EventArchive : IDisposable
         var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, holes, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
-        Erasures = new(this, _files, _retention, _offloader, _cache);
+        Erasures = new(this, _files, _retention, _offloader, cache);
         Indexer = new(options, () => View, _files.ColdReader, Erasures.Known);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish)) { Suspects = Indexer.Suspects };
         Losses = new(this, _files.ColdReader.Damages.Marks, _retention);
@@ -102,6 +103,12 @@ public sealed class EventArchive : IDisposable
 
     /// <summary>Gets the searches that may still read a removed file.</summary>
     internal RunningSearches Searches { get; } = new();
+
+    /// <summary>Gets whether a search is running. For any thread.</summary>
+    public bool IsSearched => Searches.Oldest < Searches.Next;
+
+    /// <summary>Gets whether it can only be read: after <see cref="Freeze"/> or failed packing, or because its files are.</summary>
+    public bool IsFrozen => _files.WriteError is not null;
 
     /// <summary>Gets the last position that <see cref="CutAfter"/> was given and the archive has reached.</summary>
     internal ulong CutPosition { get; private set; }
@@ -227,8 +234,8 @@ public sealed class EventArchive : IDisposable
     public void Commit(ulong next)
     {
         using var scope = _gate.EnterScope();
-        Next = next;
         if (!_block.IsEmpty) WriteBlock(_cutter?.Last ?? next - 1);
+        Next = next; // Not before, because the archive is still searched after a failure.
         CutIfBefore(next);
         Publish();
     }
@@ -253,15 +260,17 @@ public sealed class EventArchive : IDisposable
     /// <summary>Packs files that are full, and deletes the oldest ones as the settings say. May take some seconds.</summary>
     /// <param name="now">The present time.</param>
     /// <param name="limitBytes">How large the files may be, including those on members.</param>
+    /// <param name="packs">False only deletes, which makes room when packing fails.</param>
     /// <exception cref="IOException">The disk cannot be read or written.</exception>
-    public void Tidy(DateTimeOffset now, long limitBytes)
+    public void Tidy(DateTimeOffset now, long limitBytes, bool packs = true)
     {
         using var scope = _gate.EnterScope();
+        _files.RequireWritable();
         NoteNewestAtStart();
         // A core that catches up has old events in its open file, and must still cut where the others did.
         if (_files.Open is { } open && (_options.Cold is null ? _retention.IsLongFresh(open, Retention.TimeOf(now)) : IsIdle))
             _files.Close();
-        PackFullFiles();
+        if (packs) PackFullFiles();
         _files.Expire(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes, evicts: !HasColdHistory), _starts);
         Publish();
     }
@@ -272,7 +281,7 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public bool Exchange(DateTimeOffset now)
     {
-        if (_offloader is null) return false;
+        if (_offloader is null || IsFrozen) return false;
         using var scope = _gate.EnterScope();
         var hasMoved = _offloader.Record(now);
         if (hasMoved) Publish();
@@ -319,44 +328,22 @@ public sealed class EventArchive : IDisposable
         ArgumentNullException.ThrowIfNull(question);
         if (!_options.IsColumnar && question.Level2Feature is { } feature)
             throw new SearchException($"{feature} requires feature level 2. Run: massif domain upgrade");
-        if (!_options.IsColumnar) question = question with { MayEstimate = false };
-        var search = Searches.Begin();
         try
         {
-            var state = _view;
-            var readsEvents = question.PartialRows is null;
-            if (readsEvents && !state.Range.Has(question)) throw new MissingRangeException(state.Range);
-            var blocks = readsEvents ? state.BlocksFor(question, cancel) : [];
-            var sql = new SqlOptions(IsColumnar, _options.StreamsSql, _options.OnSqlPeakMemory);
-            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, sql, isFull, cancel);
-            else new SearchRun(blocks, question, _cache).Write(json, isFull, cancel);
+            _dispatcher.Search(json, question, isFull, cancel);
         }
         catch (MemberException failure) when (failure.IsPermanent)
         {
             _offloader?.OnMissedFile();
             throw;
         }
-        finally
-        {
-            Searches.End(search);
-        }
     }
 
     /// <summary>Adds the events that match a question to a run of its stages, on this thread alone. It fails like a search.</summary>
-    public void Scan(SearchQuestion question, StageRun stages, CancellationToken cancel)
-    {
-        var search = Searches.Begin();
-        try
-        {
-            var state = _view;
-            if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
-            new StageSearch(state.BlocksFor(question, cancel), question).ReadInto(stages, cancel);
-        }
-        finally
-        {
-            Searches.End(search);
-        }
-    }
+    public void Scan(SearchQuestion question, StageRun stages, CancellationToken cancel) => _dispatcher.Scan(question, stages, cancel);
+
+    /// <summary>Ends all changes, so that another instance can open the directory while this one is still searched.</summary>
+    public void Freeze() => Locked(() => _files.WriteError ??= "the archive is being opened again");
 
     /// <inheritdoc />
     public void Dispose()
@@ -398,6 +385,7 @@ public sealed class EventArchive : IDisposable
     internal void Change(Action change)
     {
         using var scope = _gate.EnterScope();
+        _files.RequireWritable();
         NoteNewestAtStart();
         try
         {
@@ -482,6 +470,7 @@ public sealed class EventArchive : IDisposable
     // This runs at every commit, so its cost depends on the number of files and not on that of blocks.
     private ArchiveView Publish()
     {
+        if (_files.HasDuplicates) return _view;
         _closed = _files.Closed;
         return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next), (_files.Cold, _files.ColdReader), _writeOffs)
         {

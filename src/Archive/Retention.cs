@@ -103,8 +103,7 @@ internal sealed class Retention(ArchiveOptions options)
             .Where(files => MayExpire(files.Key))
             .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
         var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
-        var (held, later) = Held.Among(packed, fresh, holds);
-        var evicted = evicts ? OverLimits([.. isOld[false]], fresh, limitBytes, held) : [];
+        var (held, later, evicted) = Choose(packed, fresh, isOld, holds, evicts ? limitBytes : null);
         _usage = _usage with
         {
             HeldBytes = isOld[true].Concat(evicted).Where(held.Contains).Sum(file => file.Length),
@@ -138,6 +137,22 @@ internal sealed class Retention(ArchiveOptions options)
 
     private static bool IsLong(ArchiveFile file, long time, int days) =>
         Math.Abs(time - file.Blocks[0].Head.Ordered) > days * NanosecondsPerDay / FilesPerAge;
+
+    // Only the files that would be deleted are searched for own times. One that stays can make a limit evict another.
+    private (HashSet<ArchiveFile> Held, HashSet<ArchiveFile> Later, List<ArchiveFile> Evicted) Choose(
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, ILookup<bool, ArchiveFile> isOld,
+        IReadOnlyList<HeldPeriod> holds, long? limitBytes)
+    {
+        var dated = new List<ArchiveFile>();
+        while (true)
+        {
+            var (held, later) = Held.Among(packed, fresh, holds, dated);
+            var evicted = limitBytes is { } limit ? OverLimits([.. isOld[false]], fresh, limit, held) : [];
+            var found = Held.FindDated(isOld[true].Concat(evicted).Except(held), holds);
+            if (found.Count == 0) return (held, later, evicted);
+            dated.AddRange(found);
+        }
+    }
 
     // Other cores may still have what this one has deleted shortly before a hold.
     private void RetryIfNew(IReadOnlyList<HeldPeriod> holds)

@@ -7,7 +7,11 @@ namespace Massif.Archive;
 /// <param name="IsObject">Whether it is a cold object.</param>
 /// <param name="Since">The earliest time of an event.</param>
 /// <param name="Until">The latest time of an event.</param>
-public readonly record struct LostPiece(long Events, bool IsObject, DateTimeOffset Since, DateTimeOffset Until);
+public readonly record struct LostPiece(long Events, bool IsObject, DateTimeOffset Since, DateTimeOffset Until)
+{
+    /// <summary>Gets whether it is an object that may have held events, and is not written off.</summary>
+    public bool IsHeld { get; init; }
+}
 
 /// <summary>Finds what an archive would lose with another retention, store or set of keys. It changes nothing.</summary>
 /// <param name="archive">The archive.</param>
@@ -15,6 +19,7 @@ public readonly record struct LostPiece(long Events, bool IsObject, DateTimeOffs
 public sealed class RetentionPreview(EventArchive archive, Func<string, DateTimeOffset?> cutoffOf)
 {
     private readonly ArchiveView _view = archive.View;
+    private readonly IReadOnlyList<HeldPeriod> _holds = archive.Held.Current;
 
     /// <summary>Returns the preview for a change of the days that each channel is kept.</summary>
     /// <remarks>It judges by the wall clock. After downtime the archive's own clock lags, but that only delays the deletion.</remarks>
@@ -42,7 +47,7 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
     public async Task<IEnumerable<LostPiece>> FindUnreachableAsync(
         IColdStore? store, bool isMoved, Func<string, bool> hasKey, CancellationToken cancel)
     {
-        var needed = ListObjects().Where(entry => !IsExpired(entry));
+        var needed = ListObjects().Where(entry => !IsExpired(entry) || MayBeHeld(entry));
         if (store is null) return needed.Select(PieceOf);
 
         // Only names of the catalog are held in memory, however many the store lists. Any copy will do if it has the right length.
@@ -90,13 +95,19 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
 
     private static string StemOf(string name) => name[..(name.LastIndexOf('-') + 1)];
 
-    private static LostPiece PieceOf(ColdObject entry) =>
-        new(entry.Events, IsObject: true, ColdObject.TimeOf(entry.FirstTime), ColdObject.TimeOf(entry.LastTime));
+    private LostPiece PieceOf(ColdObject entry) =>
+        new(entry.Events, IsObject: true, ColdObject.TimeOf(entry.FirstTime), ColdObject.TimeOf(entry.LastTime))
+        {
+            IsHeld = MayBeHeld(entry) && !_view.WriteOffs.Covers(entry),
+        };
+
+    private bool MayBeHeld(ColdObject entry) => archive.Held.Of(entry.Channel, _holds)
+        .Exists(hold => hold.Keeps(entry.Earliest, entry.Ordered) || _view.OwnTimesOf(entry).Overlaps(hold.Times));
 
     private IEnumerable<ColdObject> ListObjects() => _view.Cold.FindEvents(0, ulong.MaxValue);
 
     private bool IsExpired(ColdObject entry) => IsExpired(entry.Channel, entry.Earliest, entry.Ordered);
 
     private bool IsExpired(string channel, long earliest, long ordered) => ColdObject.TimeOf(ordered) < cutoffOf(channel)
-        && !archive.Held.Of(channel, archive.Held.Current).Exists(hold => hold.Keeps(earliest, ordered));
+        && !archive.Held.Of(channel, _holds).Exists(hold => hold.Keeps(earliest, ordered));
 }

@@ -146,7 +146,9 @@ public sealed class RuleSet
     /// <param name="dialect">What the condition means.</param>
     public string? TuningError(IReadOnlyList<string> ids, string? where, bool hasFuel, Dialect dialect)
     {
-        if ((hasFuel ? BuiltInRule.All : BuiltInRule.WithoutFuel).FirstOrDefault(rule => ids.Contains(rule.Id)) is { } own)
+        // Receipts depend on this list, so later rules are not on it.
+        BuiltInRule[] withFuel = [.. BuiltInRule.WithoutFuel, BuiltInRule.RuleCost, BuiltInRule.SearchFailed, BuiltInRule.WardenBypassed];
+        if ((hasFuel ? withFuel : BuiltInRule.WithoutFuel).FirstOrDefault(rule => ids.Contains(rule.Id)) is { } own)
             return $"{own.Id} is part of the cores; it takes only exceptions for the key of an alarm";
         if (ids.Except(Rules.Select(rule => rule.Definition.Id)).FirstOrDefault() is { } unknown) return $"there is no rule \"{unknown}\"";
         if (where is null) return null;

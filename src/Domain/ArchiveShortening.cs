@@ -10,6 +10,9 @@ public static class ArchiveShortening
     /// <summary>The key of the statement in a description.</summary>
     public const string Key = "archive_shortened";
 
+    /// <summary>The line for another location of the cold store.</summary>
+    public const string Moved = "the cold store is moved";
+
     // The days of both sections' channels, all keys, all tenants, and the few other lines.
     private const int MaxLines = (2 * DomainArchive.MaxChannels) + ColdKeys.MaxOld + DomainTenant.MaxCount + 8;
 
@@ -26,7 +29,7 @@ public static class ArchiveShortening
             lines.Add(Invariant($"{(channel is null ? "days" : $"days of {channel}")} from {days} to {shorter}"));
         if (before.Cold is not { } store) return lines;
         if (after.Cold is not { } next) return [.. lines, "the cold store is removed"];
-        if (store.Location() != next.Location()) lines.Add("the cold store is moved");
+        if (store.Location() != next.Location()) lines.Add(Moved);
         if (store.ObjectLock && !next.ObjectLock) lines.Add("Object Lock is turned off");
         lines.AddRange(store.AllKeys().Except(next.AllKeys()).Select(key => $"the key {ColdKeys.IdOf(key)} is removed"));
         return lines;

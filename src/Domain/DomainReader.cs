@@ -57,7 +57,7 @@ internal static partial class DomainReader
         var demo = map.Flag("demo", false);
         var operators = Operators(map, level, []);
         var hasTenants = Feature.Tenants.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
-        var tenants = hasTenants ? TenantSection.Read(map, (item, known) => Operators(item, level, known), operators) : [];
+        var tenants = hasTenants ? TenantSection.Read(map, (item, known) => Operators(item, level, known), operators, level) : [];
         var copyFor = hasTenants && map.Has(TenantSection.CopyKey)
             ? map.Text(TenantSection.CopyKey, pattern: Name(), allowed: NameForm)
             : null;

@@ -51,9 +51,12 @@ public sealed record DomainTenant(ushort Number, string Name)
     public static bool IsValidName(string name) => DomainNames.IsValid(name) && name is not (DefaultName or All);
 }
 
-/// <summary>The quotas of a tenant. Null is no limit beyond those of the domain.</summary>
+/// <summary>The quotas of a tenant. Null stands for the default, or for no limit beyond those of the domain.</summary>
 public sealed record TenantQuotas
 {
+    /// <summary>The value of <see cref="HoldDays"/> if it is not set.</summary>
+    public const int DefaultHoldDays = 90;
+
     /// <summary>Gets <c>rate</c>: the events per second that the cores accept.</summary>
     public int? Rate { get; init; }
 
@@ -63,11 +66,15 @@ public sealed record TenantQuotas
     /// <summary>Gets <c>archive_gib</c>: the size of its archive on each core.</summary>
     public int? ArchiveGib { get; init; }
 
+    /// <summary>Gets <c>hold_days</c>: for how long a legal hold that it adds can be protected from being lifted.</summary>
+    public int? HoldDays { get; init; }
+
     /// <summary>Returns the quotas that are set, with their keys in the description.</summary>
     public IEnumerable<(string Key, int Value)> Entries()
     {
         if (Rate is { } rate) yield return ("rate", rate);
         if (MemoryMib is { } memory) yield return ("memory_mib", memory);
         if (ArchiveGib is { } archive) yield return ("archive_gib", archive);
+        if (HoldDays is { } days) yield return ("hold_days", days);
     }
 }

@@ -303,7 +303,7 @@ public enum Feature
     /// <summary>An erasure is done only when the edges, agents and gateways have deleted their copies too.</summary>
     ErasedCopies,
 
-    /// <summary>A hold covers events by their own time too, and the provider bounds the holds of tenants.</summary>
+    /// <summary>The provider bounds the holds of tenants, open cases keep their events, and a filling disk raises an alarm.</summary>
     WholeHolds,
 
     /// <summary>Every backup has the evidence and cold keys, the cores report its gap, and a restore tells each tenant what it lost.</summary>

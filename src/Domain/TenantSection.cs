@@ -20,9 +20,10 @@ internal static class TenantSection
     /// <param name="domain">The description.</param>
     /// <param name="readOperators">Reads the operators of a tenant. It gets those that were read before, which must differ.</param>
     /// <param name="provider">The operators of the provider.</param>
+    /// <param name="level">The feature level of the description.</param>
     public static List<DomainTenant> Read(
         YamlMap domain, Func<YamlMap, IReadOnlyList<DomainOperator>, List<DomainOperator>> readOperators,
-        IReadOnlyList<DomainOperator> provider)
+        IReadOnlyList<DomainOperator> provider, int level)
     {
         var tenants = new List<DomainTenant>();
         var known = provider.ToList();
@@ -38,7 +39,7 @@ internal static class TenantSection
                 tenant = tenant with
                 {
                     Archive = ReadArchive(item),
-                    Quotas = ReadQuotas(item),
+                    Quotas = ReadQuotas(item, level),
                     OutputNetworks = item.Values("output_networks", NetworkOf, "a network such as 10.1.0.0/16", 0, MaxNetworks),
                     Operators = operators,
                 };
@@ -139,13 +140,14 @@ internal static class TenantSection
         return archive;
     }
 
-    private static TenantQuotas ReadQuotas(YamlMap item)
+    private static TenantQuotas ReadQuotas(YamlMap item, int level)
     {
         return new()
         {
             Rate = Optional("rate", 1, MaxRate),
             MemoryMib = Optional("memory_mib", MinMemoryMib, MaxMemoryMib),
             ArchiveGib = Optional("archive_gib", 1, MaxArchiveGib),
+            HoldDays = Feature.WholeHolds.IsAt(level) ? Optional("hold_days", 1, DomainArchive.MaxDays) : null,
         };
 
         int? Optional(string key, int min, int max) => item.Integer(key, min, max, 0) is > 0 and var value ? (int)value : null;

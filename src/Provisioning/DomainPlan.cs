@@ -249,9 +249,9 @@ internal sealed class DomainPlan
         text.Add($"  stop_at_free_percent: 5     # stop writing when free disk space falls below this");
 
         // As a comment, because scripts add an archive section, and a key must not occur twice.
-        text.Add($"  # Search history ends at the first of two limits. 10 GiB hold 30 days at 100 events/s, but 15 hours at 5,000.");
-        text.Add($"  # These are the defaults. Change the days with \"massif archive set\", and the size here (docs/operate/sizing.md).");
-        text.Add($"  # archive: {{days: 30, limit_gib: 10}}");
+        text.Add($"  # Events are kept for the domain's retention, 30 days by default. Change it with \"massif retention set\".");
+        text.Add($"  # A full disk deletes nothing: the edges spool. A limit_gib in this section would delete the oldest events.");
+        text.Add($"  # archive: {{days: 30}}");
     }
 
     private void AddEdge(Lines text, PlannedNode node)

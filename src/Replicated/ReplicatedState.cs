@@ -100,6 +100,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedTime.Create(this));
         AddShared(ReplicatedTime.CreateGaps);
         AddShared(() => ReplicatedOutages.CreateDivergence(this));
+        AddShared(() => ReplicatedOutages.CreateDisks(this));
         AddShared(() => ReplicatedAttestations.CreateStarts(this));
         AddShared(() => ReplicatedRenewals.Create(this));
         AddShared(() => ReplicatedDiversity.Create(this));

@@ -19,6 +19,9 @@ public sealed class DiskPart(IDisk disk, string prefix) : IDisk
     public long TotalBytes => disk.TotalBytes;
 
     /// <inheritdoc />
+    public Inodes Inodes => disk.Inodes;
+
+    /// <inheritdoc />
     public long LengthOf(string file) => disk.LengthOf(prefix + file);
 
     /// <inheritdoc />

@@ -24,7 +24,7 @@ public sealed class FileDisk : IDisk, IDisposable
     private readonly FileStream _lock;
     private readonly DiskWriter _writer;
     private readonly Lock _gate = new();
-    private (long Free, long Total) _space;
+    private (long Free, long Total, Inodes Inodes) _space;
     private long _lookedAtSpace = long.MinValue / 2;
     private readonly SortedDictionary<string, StoredFile> _files = new(StringComparer.Ordinal);
 
@@ -53,6 +53,9 @@ public sealed class FileDisk : IDisk, IDisposable
 
     /// <inheritdoc />
     public long TotalBytes => Space().Total;
+
+    /// <inheritdoc />
+    public Inodes Inodes => Space().Inodes;
 
     /// <summary>Gets the counters.</summary>
     public DiskCounters Counters => _writer.Counters;
@@ -234,7 +237,7 @@ public sealed class FileDisk : IDisk, IDisposable
         }
     }
 
-    private (long Free, long Total) Space()
+    private (long Free, long Total, Inodes Inodes) Space()
     {
         lock (_gate)
         {
@@ -243,7 +246,7 @@ public sealed class FileDisk : IDisk, IDisposable
             _lookedAtSpace = now;
             var waiting = _writer.Counters.BytesWaiting; // Before the look: what is written meanwhile counts twice, not never.
             var (free, total) = _calls.Space(_directory);
-            return _space = (free - waiting, total);
+            return _space = (free - waiting, total, Inodes.Of(_directory));
         }
     }
 

@@ -21,6 +21,9 @@ public interface IDisk
     /// <summary>Gets the size of the file system in bytes.</summary>
     long TotalBytes { get; }
 
+    /// <summary>Gets the inodes of the file system.</summary>
+    Inodes Inodes => default;
+
     /// <summary>Returns the length of a file in bytes; 0 if it does not exist.</summary>
     long LengthOf(string file);
 

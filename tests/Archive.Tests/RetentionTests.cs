@@ -27,6 +27,39 @@ public sealed class RetentionTests : IDisposable
         Assert.Equal((Now, 2UL), (_archive.Open.Usage.LastEviction, _archive.Open.Evicted[""]));
     }
 
+    [Theory]
+    [InlineData(1, 21, 500, false, false)]
+    [InlineData(1, 19, 500, true, false)]
+    [InlineData(1_000, 11, 500, false, false)]
+    [InlineData(1_000, 9, 500, true, false)]
+    [InlineData(1, 2, 500, true, true)]
+    [InlineData(1, 50, 149, true, false)]
+    [InlineData(1, 50, 24, true, true)]
+    public void Space_and_inodes_run_low_before_the_archive_pauses(long gibibytes, int percent, long inodes, bool isLow, bool isFull)
+    {
+        var space = new ArchiveSpace((gibibytes << 30) / 100 * percent, gibibytes << 30) { Inodes = new(inodes, Total: 1_000) };
+        Assert.Equal((isLow, isFull), (space.IsLow || space.Inodes.AreLow, space.IsFull));
+    }
+
+    [Fact]
+    public void After_a_failure_to_pack_each_event_is_found_once_and_expiry_makes_room()
+    {
+        using var archive = new TestArchive(level: 2, fileBytes: 1, new KeptChannel("payments", 90, null));
+        archive.With(["old"]);
+        archive.Ordered += 10 * 86_400_000_000_000;
+        archive.With(["<13>1 - host1 app - - - shared", "<13>1 - host2 app - - - apart"], ["open"]);
+        Directory.CreateDirectory(Path.Combine(archive.Directory, "00000000000000000002.payments.events"));
+
+        Assert.NotNull(Record.Exception(() => archive.Open.Tidy(Now, long.MaxValue)));
+        archive.Open.SetWriteOffs([]); // It publishes the files.
+        Assert.Equal(archive.Expected(), archive.Events(archive.All()));
+        Assert.Throws<IOException>(() => archive.Open.Tidy(Now, long.MaxValue));
+
+        archive.Reopen();
+        archive.Open.Tidy(Now, archive.Open.Range.Bytes - 1, packs: false);
+        Assert.Equal(archive.Expected().Skip(1), archive.Events(archive.All()));
+    }
+
     [Fact]
     public void The_archive_begins_with_the_first_batch_of_its_oldest_block()
     {

@@ -33,6 +33,14 @@ public sealed class RetentionWarningTests
     }
 
     [Fact]
+    public void A_low_disk_is_a_warning_and_held_files_are_one_only_under_a_limit()
+    {
+        var unlimited = new RetentionReport { LowDisk = "few inodes", Archive = new() { HeldBytes = 1 } };
+        Assert.StartsWith("few inodes; ", Assert.Single(WarningsOf(unlimited)).Detail, StringComparison.Ordinal);
+        Assert.Single(WarningsOf(new RetentionReport { Archive = new() { HeldBytes = 1, LimitBytes = 1 } }));
+    }
+
+    [Fact]
     public void Equal_warnings_are_one() => Assert.Equal(["core1", "core3"], Assert.Single(WarningsOf(TooSmall, new(), TooSmall)).Cores);
 
     [Theory]

@@ -41,6 +41,8 @@ public sealed class NodeConfigTests
         using var after = NodeConfig.Load(made.Node("core1"), MadeDomain.ReadEdge).Config!;
         var (implied, written) = (before.Options.Core!.Archive!, after.Options.Core!.Archive!);
         Assert.Equal((implied.Days, implied.LimitBytes), (written.Days, written.LimitBytes));
+        Assert.Equal((false, false), (implied.HasLimit, implied.For(new(1, "acme")).HasLimit));
+        Assert.Equal((ArchiveSettings.NoLimit, 10L << 30), (implied.LocalBytes, (implied with { Cold = new("", "") }).LocalBytes));
     }
 
     [Fact]
@@ -138,7 +140,7 @@ public sealed class NodeConfigTests
         "bus.listen: is \"localhost:7400\" (allowed: ADDRESS:PORT, as in 127.0.0.1:5514 or [::]:5514)")]
     [InlineData("core1", "id: core1", "id: core9", "id: \"core9\" is not in ")]
     [InlineData(
-        "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive:\n    channels: [{name: urgent, limit_gib: 10}]\n",
+        "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive: {limit_gib: 10, channels: [{name: urgent, limit_gib: 10}]}\n",
         "core.archive.channels: reserve 10 GiB, but the total limit_gib is 10")]
     [InlineData(
         "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive:\n    channels: [{name: urgent}, {name: urgent, days: 3}]\n",

@@ -35,6 +35,8 @@ public sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public long TotalBytes => medium.TotalBytes;
 
+    public Inodes Inodes => medium.Inodes;
+
     public long LengthOf(string file) => medium.LengthOf(file);
 
     public int Read(string file, long offset, Span<byte> destination)

@@ -23,6 +23,8 @@ public sealed class MemoryDisk : IDisk
 
     public long TotalBytes { get; set; } = long.MaxValue;
 
+    public Inodes Inodes { get; set; }
+
     /// <summary>Gets or sets whether reading data without an answered sync fails the test, because IDisk forbids it.</summary>
     public bool ForbidsUnsyncedReads { get; set; }
 

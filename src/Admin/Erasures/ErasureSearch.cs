@@ -122,7 +122,13 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
     {
         const string Refusal = "The search is incomplete, so nothing was erased. See: massif status";
         if (await context.Cores.GetLagAsync(answer, request.Until, cancel) is { } lag)
-            throw Failure.NotDone(lag.Message, Refusal);
+        {
+            // Cores with full disks take no events, but have searched all that they took, and still order decisions.
+            var cores = lag.Reason == SearchLagReason.NoQuorum ? (await context.Cores.GetStatusAsync(cancel)).Replicas : [];
+            if (!cores.Any(core => core.Report?.DiskTrouble is not null)) throw Failure.NotDone(lag.Message, Refusal);
+            warn("Full disks stop new events. Repeat the erasure for those that wait at the edges, once they have arrived.");
+        }
+
         foreach (var limit in (await context.Cores.KeptSinceAsync(answer, cancel)).Where(limit => limit.Concerns(request.Since)))
         {
             var sentence = limit.Sentence(time => Invariant($"{time:u}"));

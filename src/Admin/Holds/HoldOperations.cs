@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -50,6 +51,20 @@ internal static class HoldOperations
         }
 
         throw Failure.NotDone($"The cores have accepted the hold {name}, but too few list it. See: massif hold ls");
+    }
+
+    /// <summary>Counts the stored events whose arrival or own time is in the period of a hold.</summary>
+    /// <returns>Their number, or else why it is unknown.</returns>
+    public static async Task<(long? Events, string? Error)> CountHeldAsync(
+        this OperationContext context, LegalHold hold, CancellationToken cancel)
+    {
+        var channel = hold.Channel is null ? "" : $" and massif.channel == \"{hold.Channel}\"";
+        var where = $"({InPeriod("event.created")} or {InPeriod("@timestamp")}){channel}";
+        var answer = await context.Cores.SearchAsync(new() { Kind = SearchKind.Count, Where = where }, cancel);
+        return answer.Read()?.Count is { } count ? (count, null) : (null, $"{answer.Error}");
+
+        string InPeriod(string field) => FormattableString.Invariant($"({field} >= \"{hold.Since.UtcDateTime:O}\"")
+            + (hold.Until is { } until ? FormattableString.Invariant($" and {field} < \"{until.UtcDateTime:O}\")") : ")");
     }
 
     /// <summary>Adds or lifts a hold. The text is checked first, because no core sees a proposal until it is approved.</summary>

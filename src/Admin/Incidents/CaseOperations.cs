@@ -2,7 +2,6 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 
 namespace Massif.Admin;
 
@@ -17,7 +16,7 @@ internal static class CaseOperations
             ? await new CaseReader(context.Cores).FindAsync(IncidentInfo.Join(list.Alarms, RuleFacts.None, Assets.None), id, cancel)
             : null;
 
-    /// <summary>Applies an edit. Events to attach must exist, and searches get their count.</summary>
+    /// <summary>Applies an edit. Events to attach must exist, and get their times of arrival. Searches also get their count.</summary>
     public static async Task<ChangeResult> ApplyAsync(OperationContext context, IncidentEdit edit, CancellationToken cancel)
     {
         if (edit.Check() is { } invalid) throw Failure.Invalid($"Nothing was changed: {invalid}.");
@@ -26,9 +25,12 @@ internal static class CaseOperations
             var (reader, items) = (new CaseReader(context.Cores), new List<CaseAttachment>());
             foreach (var item in edit.Attachments!)
             {
-                if (item.Event is not { } id) items.Add(item with { Count = (await reader.SearchAsync(item, cancel)).Count });
-                else if (await reader.ReadMessageAsync(id, cancel) is not null) items.Add(new(EventId.Parse(id).ToString()));
-                else throw Failure.NotDone($"Nothing was attached: the cores do not confirm an event {id}.");
+                var arrivals = await reader.ReadArrivalsAsync(item, cancel);
+                if (item.Event is { } id && arrivals.Count == 0)
+                    throw Failure.NotDone($"Nothing was attached: the cores do not confirm an event {id}.");
+                var found = item.Event is null ? item with { Count = arrivals.Count } : new(item.Event);
+                var isKept = context.Has(Feature.WholeHolds) && arrivals.Count > 0;
+                items.Add(isKept ? found with { First = arrivals.Min(), Last = arrivals.Max() } : found);
             }
 
             edit = edit with { Attachments = [.. items.Distinct()] };

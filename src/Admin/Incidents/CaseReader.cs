@@ -95,9 +95,17 @@ internal sealed class CaseReader(VotingClient cores)
     /// <summary>Returns the message of an event; null unless f + 1 cores have the event.</summary>
     public async Task<string?> ReadMessageAsync(string id, CancellationToken cancel)
     {
-        if (!EventId.TryParse(id, out var one)) throw Failure.Invalid($"\"{id}\" is not an event ID (EDGE/INCARNATION/BATCH/INDEX).");
-        if (await cores.QueryAsync(FeedApi.Event, new(one.Edge, one.Incarnation, one.Seq, one.Index), cancel) is not { } json) return null;
-        return JsonElement.Parse(json.Utf8.Span).TryGetProperty("message", out var message) ? message.ToString() : "";
+        if (await ReadEventAsync(id, cancel) is not { } found) return null;
+        return found.TryGetProperty("message", out var message) ? message.ToString() : "";
+    }
+
+    /// <summary>Returns when each event of an attachment arrived, in nanoseconds since 1970 UTC.</summary>
+    public async Task<List<long>> ReadArrivalsAsync(CaseAttachment item, CancellationToken cancel)
+    {
+        if (item.Event is not { } id) return await SearchAsync(item, ArrivalOf, cancel);
+        return await ReadEventAsync(id, cancel) is { } found ? [ArrivalOf(found)] : [];
+
+        static long ArrivalOf(JsonElement one) => Rfc3339.TryParse(one.GetProperty("event.created").GetString()!, out var time) ? time : 0;
     }
 
     /// <summary>Returns the IDs of the attached events, and of those that the attached searches find.</summary>
@@ -122,9 +130,19 @@ internal sealed class CaseReader(VotingClient cores)
     }
 
     /// <summary>Returns the IDs of the events that a search finds.</summary>
-    public async Task<List<string>> SearchAsync(CaseAttachment search, CancellationToken cancel)
+    public Task<List<string>> SearchAsync(CaseAttachment search, CancellationToken cancel) =>
+        SearchAsync(search, one => one.GetProperty("event.id").GetString()!, cancel);
+
+    private async Task<JsonElement?> ReadEventAsync(string id, CancellationToken cancel)
     {
-        var (query, ids) = (UserQuery.Parse(search.Query, Advice), new List<string>());
+        if (!EventId.TryParse(id, out var one)) throw Failure.Invalid($"\"{id}\" is not an event ID (EDGE/INCARNATION/BATCH/INDEX).");
+        var json = await cores.QueryAsync(FeedApi.Event, new(one.Edge, one.Incarnation, one.Seq, one.Index), cancel);
+        return json is { } found ? JsonElement.Parse(found.Utf8.Span) : null;
+    }
+
+    private async Task<List<T>> SearchAsync<T>(CaseAttachment search, Func<JsonElement, T> read, CancellationToken cancel)
+    {
+        var (query, found) = (UserQuery.Parse(search.Query, Advice), new List<T>());
         if (query.StrictError is { } error) throw Failure.Invalid($"The query is invalid: {error}");
         var request = new SearchRequest { Where = query.Condition, Since = search.Since, Until = search.Until, Limit = 2_000 };
         do
@@ -133,12 +151,12 @@ internal sealed class CaseReader(VotingClient cores)
             var page = answer.Json ?? throw Failure.NotDone($"The search failed: {answer.Error}");
             if ((await cores.KeptSinceAsync(answer, cancel)).Any(limit => limit.IsIncomplete && limit.Concerns(search.Since)))
                 throw Failure.NotDone("The search is incomplete, because too few cores have a part of its range.");
-            ids.AddRange(page.GetProperty("events").EnumerateArray().Select(one => one.GetProperty("event.id").GetString()!));
-            if (ids.Count > KeepRequest.MaxEvents) throw Failure.NotDone("More than 10,000 events match. Narrow the search.");
+            found.AddRange(page.GetProperty("events").EnumerateArray().Select(read));
+            if (found.Count > KeepRequest.MaxEvents) throw Failure.NotDone("More than 10,000 events match. Narrow the search.");
             request = request with { From = answer.Read()?.Next, Scope = answer.Scope };
         }
         while (request.From is not null);
-        return ids;
+        return found;
     }
 
     private async Task<CaseworkResponse> QueryAsync(string id, CancellationToken cancel) => cores.Options.IsRestricted

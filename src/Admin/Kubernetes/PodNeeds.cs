@@ -31,7 +31,7 @@ internal sealed record PodNeeds(long StorageBytes, IReadOnlyList<string> Paths, 
     {
         var isArchiveOnVolume = archive is not null && IsBelow(archive.Directory, options.DataDirectory);
         var storage = (options.Core?.JournalLimitBytes ?? 0)
-            + (isArchiveOnVolume ? archive!.LimitBytes : 0)
+            + (isArchiveOnVolume && archive!.LocalBytes != ArchiveSettings.NoLimit ? archive.LocalBytes : 0)
             + ((options.Edge as EdgeOptions)?.SpoolLimitBytes ?? 0)
             + (options.Mqtt?.QueueLimitBytes ?? 0);
         var paths = PathsIn(podSettings);

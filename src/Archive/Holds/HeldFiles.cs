@@ -5,6 +5,7 @@ namespace Massif.Archive;
 /// <summary>Finds the files that legal holds keep, whatever the retention and the size limits say. Thread-safe.</summary>
 public sealed class HeldFiles
 {
+    private readonly DatedEvents _dated = new(); // Used only under the archive's lock.
     private volatile IArchiveHolds? _source;
 
     /// <summary>Gets or sets the holds; null if the archive cannot have any.</summary>
@@ -45,16 +46,28 @@ public sealed class HeldFiles
     internal List<HeldPeriod> Of(string? files, IReadOnlyList<HeldPeriod> holds) =>
         [.. holds.Where(hold => Concerns(hold, files))];
 
+    /// <summary>Returns those packed files among some that a hold keeps by the own time of an event. It may read them.</summary>
+    internal List<ArchiveFile> FindDated(IEnumerable<ArchiveFile> files, IReadOnlyList<HeldPeriod> holds) =>
+        [.. files.Where(file => file is not BlockFile { IsPacked: false } && _dated.MayBeIn(file, Of(file.Channel, holds)))];
+
     /// <summary>Returns the files that some holds keep, and the packed ones that come after the start of a hold.</summary>
+    /// <param name="packed">The packed files.</param>
+    /// <param name="fresh">The files of new blocks.</param>
+    /// <param name="holds">The holds.</param>
+    /// <param name="dated">What <see cref="FindDated"/> has returned.</param>
     internal (HashSet<ArchiveFile> Held, HashSet<ArchiveFile> Later) Among(
-        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, IReadOnlyList<HeldPeriod> holds)
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, IReadOnlyList<HeldPeriod> holds, List<ArchiveFile> dated)
     {
         var held = fresh.Where(file => !file.Blocks.IsEmpty)
             .Where(file => holds.Any(hold => hold.Keeps(file.Blocks[0].Head.Ordered, file.Ordered))).ToHashSet();
         var later = new HashSet<ArchiveFile>();
         if (holds.Count == 0) return (held, later);
+        held.UnionWith(dated);
         foreach (var files in packed.GroupBy(file => file.Channel))
         {
+            // An event can be dated ahead of its arrival, and so precede the start of its hold.
+            var firstDated = dated.Where(file => file.Channel == files.Key).Min(file => (ulong?)file.First);
+            later.UnionWith(files.Where(file => file.First >= firstDated));
             foreach (var hold in Of(files.Key, holds))
             {
                 // As for expiry, a file with a wrong time is no newer than those after it.

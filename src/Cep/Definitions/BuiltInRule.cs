@@ -79,12 +79,19 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         + "verification, its key was stolen, or the warden cannot reach the cores. Inspect the warden's log and the node's machine. If "
         + "you cannot explain the start, run massif domain replace.");
 
+    /// <summary>Gets the rule for a core whose disk is filling up, from feature level 5 on. The key is the core's id.</summary>
+    public static BuiltInRule DiskLow { get; } = new(
+        "massif-disk-low",
+        "The disk of a Massif core is filling up",
+        "This core is running out of disk space or inodes. Nothing is deleted to make room: once the disks are full, the edges spool, and "
+        + "then their senders wait. Run massif status, then enlarge the disk or shorten the retention.");
+
     /// <summary>Gets those that feature levels 2 and 3 know. Their receipts depend on this list.</summary>
     public static IReadOnlyList<BuiltInRule> WithoutFuel { get; } =
         [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
 
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed, WardenBypassed];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed, WardenBypassed, DiskLow];
 
     /// <summary>Returns whether a rule raises one alarm for each outage of a node or an agent.</summary>
     public static bool IsOutage(string rule) => rule == NodeDown.Id || rule == AgentDown.Id;

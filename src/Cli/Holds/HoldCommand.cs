@@ -30,11 +30,12 @@ internal static class HoldCommand
         var period = Text(
             "--for", "PERIOD",
             "After this period, such as 90d or 7y, one administrator can lift the hold. " +
-            $"Default: never, or {NewHold.SoleAdministratorPeriod} if the domain has only one.");
+            $"Default: never, or {NewHold.SoleAdministratorPeriod} if the domain has only one. A tenant's own hold has at most " +
+            "the period that the provider allows.");
         var command = new Command(
             "add",
-            "Stop the deletion of the events of a period, until the hold is lifted. If they fill a tenant's archive, its " +
-            "intake waits. Events that are already deleted do not come back.")
+            "Stop the deletion of the events whose arrival or @timestamp is in a period, until the hold is lifted. If they fill a " +
+            "tenant's archive, its intake waits. Events that are already deleted do not come back.")
         {
             name, since, until, channel, reason, period, json, new TenantOption(),
         };
@@ -52,8 +53,11 @@ internal static class HoldCommand
             await session.ChangeHoldsAsync(new(request), cancel);
             var hold = await session.AwaitHoldAsync(request.Name, cancel);
             new SavedHolds(session).Add(hold);
-            if (parse.GetValue(json)) session.Show(JsonOf(hold, session.Tenant));
-            else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
+            if (!parse.GetValue(json)) session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
+            var (events, error) = await session.CountHeldAsync(hold, cancel);
+            if (parse.GetValue(json)) session.Show(JsonOf(hold, session.Tenant, events));
+            else if (events is not null) session.Show(Invariant($"Stored events that it covers, by arrival or @timestamp: {events:N0}."));
+            if (error is not null) session.Say($"The hold is in effect, but its events could not be counted: {error}");
             if (session.Tenant == DomainTenant.DefaultName && session.Domain.PresentTenants().Skip(1).Any())
                 session.Say("It covers only the tenant default. To hold the events of another tenant, add a hold with --tenant.");
             if (DescribeErasures(hold, session.Tenant) is { } warning) session.Say(warning);
@@ -142,10 +146,11 @@ internal static class HoldCommand
         hold.ProtectedUntil is null ? "always" : TextOf(hold.ProtectedUntil), hold.Reason ?? "",
     ];
 
-    private static string JsonOf(LegalHold hold, string tenant)
+    private static string JsonOf(LegalHold hold, string tenant, long? events = null)
     {
         var json = JsonSerializer.SerializeToNode(hold, ApiJson.Options)!;
         json["tenant"] = tenant;
+        if (events is not null) json["events"] = events;
         return json.ToJsonString(ApiJson.Options);
     }
 

@@ -188,7 +188,7 @@ internal static class StatusCommand
                 Span(archive?.SpanSeconds),
                 Number(archive?.Days),
                 archive is null ? "-" : Bytes(archive.Bytes),
-                archive is null ? "-" : Bytes(archive.LimitBytes),
+                archive is null ? "-" : archive.LimitBytes == 0 ? "none" : Bytes(archive.LimitBytes),
                 Time(archive?.LastEviction),
                 Span(retention.JournalSpanSeconds));
         }

@@ -60,22 +60,24 @@ internal static class TenantCommand
         var command = new Command("ls", "List the tenants. A tenant's key sees only its own.") { json };
         command.Bind(async (parse, session, cancel) =>
         {
-            var table = new TextTable("TENANT", "EDGES", "OPERATORS", "RATE", "MEMORY MIB", "ARCHIVE GIB");
+            var table = new TextTable("TENANT", "EDGES", "OPERATORS", "RATE", "MEMORY MIB", "ARCHIVE GIB", "HOLD DAYS");
             var own = session.Tenant;
             foreach (var tenant in session.Domain.PresentTenants().Where(one => own == DomainTenant.DefaultName || one.Name == own))
             {
                 var edges = session.Domain.ViewOf(tenant).SourceEdges.Select(edge => edge.Id).ToList();
                 var operators = (tenant.IsDefault ? session.Domain.Operators : tenant.Operators).Select(one => one.Id).ToList();
-                var (rate, memory, archive) = (tenant.Quotas.Rate, tenant.Quotas.MemoryMib, tenant.Quotas.ArchiveGib);
-                if (parse.GetValue(json))
-                    Output.PrintJson(parse, new { name = tenant.Name, edges, operators, rate, memory_mib = memory, archive_gib = archive });
-                else
-                    table.Row(tenant.Name, string.Join(' ', edges), string.Join(' ', operators), Text(rate), Text(memory), Text(archive));
+                var (name, quotas) = (tenant.Name, tenant.Quotas);
+                var (rate, memory, archive, days) = (quotas.Rate, quotas.MemoryMib, quotas.ArchiveGib, quotas.HoldDays);
+                var row = new { name, edges, operators, rate, memory_mib = memory, archive_gib = archive, hold_days = days };
+                if (parse.GetValue(json)) Output.PrintJson(parse, row);
+                else table.Row(name, Words(edges), Words(operators), Text(rate), Text(memory), Text(archive), Text(days));
             }
 
             if (!parse.GetValue(json)) table.Print(parse);
         });
         return command.WithExamples("massif tenant ls");
+
+        static string Words(List<string> ids) => string.Join(' ', ids);
 
         static string Text(int? quota) => quota?.ToString(CultureInfo.InvariantCulture) ?? "";
     }
@@ -85,6 +87,13 @@ internal static class TenantCommand
         private readonly Option<int?> _rate = new("--rate") { Description = "Most events per second.", HelpName = "N" };
         private readonly Option<int?> _memory = new("--memory-mib") { Description = "Memory for its state on each core.", HelpName = "N" };
         private readonly Option<int?> _archive = new("--archive-gib") { Description = "Size of its archive on each core.", HelpName = "N" };
+
+        private readonly Option<int?> _holdDays = new("--hold-days")
+        {
+            Description = FormattableString.Invariant(
+                $"Days for which a hold that it adds can be protected from being lifted. Default: {TenantQuotas.DefaultHoldDays}."),
+            HelpName = "N",
+        };
 
         private readonly Option<string[]> _networks = new("--output-network")
         {
@@ -98,6 +107,7 @@ internal static class TenantCommand
             command.Add(_rate);
             command.Add(_memory);
             command.Add(_archive);
+            command.Add(_holdDays);
         }
 
         public DomainTenant Apply(ParseResult parse, DomainTenant tenant)
@@ -107,6 +117,7 @@ internal static class TenantCommand
                 Rate = Choose(_rate, tenant.Quotas.Rate),
                 MemoryMib = Choose(_memory, tenant.Quotas.MemoryMib),
                 ArchiveGib = Choose(_archive, tenant.Quotas.ArchiveGib),
+                HoldDays = Choose(_holdDays, tenant.Quotas.HoldDays),
             };
             var networks = parse.GetValue(_networks) is [_, ..] texts ? texts.Where(text => text != "none").Select(NetworkOf) : null;
             return tenant with { Quotas = quotas, OutputNetworks = [.. networks ?? tenant.OutputNetworks] };

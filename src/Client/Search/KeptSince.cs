@@ -50,7 +50,7 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
         }
 
         var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
-        if (IsExceptHeld) return $"{events} are no longer retained, except for the periods of legal holds.";
+        if (IsExceptHeld) return $"{events} are no longer retained, except for the periods of legal holds and open cases.";
         if (IsLost) return $"{events} were not searched: the archives of the cores have a gap there; see massif status.";
         if (Have + Silent == 0 && IsEvicted) return $"{events} were deleted early: the archives reached their size limit (limit_gib).";
         if (Have + Silent == 0) return $"{events} are no longer retained.";

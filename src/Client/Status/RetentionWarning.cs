@@ -46,6 +46,13 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
         }
 
         if (report?.Retention is not { } retention) yield break;
+        if (retention.LowDisk is { } disk)
+        {
+            yield return (
+                $"{disk}; once it is full, the edges spool and their senders wait",
+                "enlarge the disk, delete other files on it, or shorten the retention with: massif retention set DAYS");
+        }
+
         if (retention.Archive is { LastEviction: { } evicted } archive && report.Time - evicted < TimeSpan.FromDays(1))
         {
             yield return (
@@ -57,19 +64,19 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
         if (retention.FullTenants is [_, ..] full)
         {
             yield return (
-                "legal holds leave no room in the archives of these tenants, so their edges spool and their senders wait: "
+                "legal holds or a filling disk leave no room for these tenants, so their edges spool and their senders wait: "
                     + string.Join(", ", full),
                 "lift a hold (massif hold ls --tenant NAME), or have the provider enlarge the disks, raise limit_gib in "
                     + "node.yaml, or the quota with: massif tenant set NAME --archive-gib N");
         }
 
         // With a cold tier, the size limit drops the local copies of held events.
-        var held = report.Archive?.Cold is null ? retention.Archive?.HeldBytes ?? 0.0 : 0;
+        var held = report.Archive?.Cold is null && retention.Archive?.LimitBytes > 0 ? retention.Archive.HeldBytes ?? 0.0 : 0;
         if (held > 0)
         {
             yield return (
-                Invariant($"legal holds keep {Math.Ceiling(held / Gibibyte * 10) / 10:0.0} GiB that would be deleted. ")
-                    + "Archives grow beyond their size limits until the holds are lifted, and a core with a full disk stops",
+                Invariant($"legal holds or open cases keep {Math.Ceiling(held / Gibibyte * 10) / 10:0.0} GiB that would be deleted. ")
+                    + "Archives grow beyond their size limits until those end, and a core with a full disk stops",
                 "provide disk space, or see: massif hold ls");
         }
 
@@ -89,10 +96,10 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
                 ? Invariant($"with the {growth:0.0} GiB that the ledger will add in 90 days, ")
                 : "";
             yield return (
-                $"{ledger}the size limits exceed the disk by "
+                $"{ledger}the retention and the size limits exceed the disk by "
                     + Invariant($"{Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, ")
                     + "and a core with a full disk stops",
-                "enlarge the disk, or lower journal_limit_mib or archive.limit_gib in node.yaml");
+                "enlarge the disk, shorten the retention, or lower journal_limit_mib or archive.limit_gib in node.yaml");
         }
     }
 }

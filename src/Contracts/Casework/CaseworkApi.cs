@@ -44,7 +44,7 @@ public sealed record CaseFile(
     public IReadOnlyList<CaseAttachment> Attachments() =>
     [
         .. Entries.SelectMany(entry => entry.Attachments ?? [], (entry, item) => (entry.Action.Code, Item: item))
-            .GroupBy(one => one.Item).Where(same => same.Last().Code == "case.attach").Select(same => same.Key),
+            .GroupBy(one => one.Item).Where(same => same.Last().Code == "case.attach").Select(same => same.Last().Item),
     ];
 }
 
@@ -88,6 +88,19 @@ public sealed record CaseEntry(
 public sealed record CaseAttachment(
     string? Event = null, string? Query = null, DateTimeOffset? Since = null, DateTimeOffset? Until = null, int? Count = null)
 {
+    /// <summary>Gets when its earliest event arrived, in nanoseconds since 1970 UTC. Absent before feature level 5.</summary>
+    public long? First { get; init; }
+
+    /// <summary>Gets when its latest event arrived. While the case is open, the archives keep that period.</summary>
+    public long? Last { get; init; }
+
+    /// <summary>Returns whether both name the same event or search. The times of arrival only describe it.</summary>
+    public bool Equals(CaseAttachment? other) =>
+        other is not null && (Event, Query, Since, Until, Count) == (other.Event, other.Query, other.Since, other.Until, other.Count);
+
+    /// <inheritdoc />
+    public override int GetHashCode() => HashCode.Combine(Event, Query, Since, Until, Count);
+
     /// <summary>Describes it in one line.</summary>
     public override string ToString() => Event is not null
         ? $"event {Event}"

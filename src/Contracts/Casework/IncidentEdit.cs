@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -15,6 +16,9 @@ public sealed record IncidentEdit(
     /// <summary>An operation.</summary>
     public const string Attach = "attach", Detach = "detach", Merge = "merge", Split = "split", Report = "report";
 
+    /// <summary>The error for a text that cannot be read.</summary>
+    public const string Malformed = "must be JSON with do, incident and UTC times";
+
     /// <summary>Gets the wording for proposals and the history.</summary>
     public static DecisionWording Wording { get; } = new(DecisionKind.Incidents, (text, errors) => Parse(text, errors)?.Lines(), Render);
 
@@ -24,7 +28,7 @@ public sealed record IncidentEdit(
         ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<IncidentEdit>(text, errors);
         // A time without an offset would be read in each core's own zone.
-        var error = edit?.Check() ?? (edit is null || !edit.HasExplicitTimes(text) ? "must be JSON with do, incident and UTC times" : null);
+        var error = edit?.Check() ?? (edit is null || !edit.HasExplicitTimes(text) ? Malformed : null);
         if (error is null) return edit;
         errors.Add(DecisionKind.Incidents, 0, "", error);
         return null;
@@ -44,6 +48,9 @@ public sealed record IncidentEdit(
         _ => "one decision attaches, detaches or merges 1 to 100 items, or splits off 1 to 1,000 alarms",
     };
 
+    /// <summary>Returns whether its text has a member that requires <see cref="Feature.WholeHolds"/>, even as null.</summary>
+    public bool NamesArrivals(string text) => MembersOfAttachments(text).Any(one => one.Name is "first" or "last");
+
     /// <summary>Returns the code of its entry in the case.</summary>
     public Change Note() => Change.Of($"case.{Do}", ("count", Ids?.Count ?? Attachments!.Count), ("ids", Ids?.Take(8)));
 
@@ -57,9 +64,12 @@ public sealed record IncidentEdit(
     /// <summary>Returns the text of the decision.</summary>
     public override string ToString() => ApiJson.Write(this) + "\n";
 
-    private bool HasExplicitTimes(string text) => Attachments is null
-        || System.Text.Json.JsonElement.Parse(text).GetProperty("attachments").EnumerateArray().SelectMany(one => one.EnumerateObject())
-            .All(one => one.Name is not ("since" or "until") || one.Value.GetString() is [.., 'Z'] or [.., '+', '0', '0', ':', '0', '0']);
+    private IEnumerable<JsonProperty> MembersOfAttachments(string text) => Attachments is null
+        ? []
+        : JsonElement.Parse(text).GetProperty("attachments").EnumerateArray().SelectMany(one => one.EnumerateObject());
+
+    private bool HasExplicitTimes(string text) => MembersOfAttachments(text)
+        .All(one => one.Name is not ("since" or "until") || one.Value.GetString() is [.., 'Z'] or [.., '+', '0', '0', ':', '0', '0']);
 
     private static bool IsValid(CaseAttachment one) => one.Event is { } id
         ? id.Length <= 200 && one == new CaseAttachment(id)

@@ -11,8 +11,11 @@ public sealed record RetentionReport
     /// <summary>Gets the seconds since then.</summary>
     public long? JournalSpanSeconds { get; init; }
 
-    /// <summary>Gets by how much the disks are too small for the stores at their limits and the ledger's growth, or 0.</summary>
+    /// <summary>Gets by how much the disks are too small for the retention, the size limits and the ledger's growth, or 0.</summary>
     public long DiskShortfallBytes { get; init; }
+
+    /// <summary>Gets which disk is running out of space or inodes. Absent if none is.</summary>
+    public string? LowDisk { get; init; }
 
     /// <summary>Gets the size of the ledger, including its seals. Absent without a ledger.</summary>
     public long? LedgerBytes { get; init; }
@@ -23,7 +26,7 @@ public sealed record RetentionReport
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }
 
-    /// <summary>Gets up to 64 tenants whose intake waits, because legal holds leave no room. Absent if there are none.</summary>
+    /// <summary>Gets up to 64 tenants whose intake waits, because their archives have no room. Absent if there are none.</summary>
     public IReadOnlyList<string>? FullTenants { get; init; }
 
     /// <summary>Gets the effective retention and store, with only the current key. Absent without an archive, and before 0.4.0.</summary>
@@ -73,7 +76,7 @@ public sealed record ArchiveRetention
     /// <summary>Gets its size, including the files on members.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Gets its size limit.</summary>
+    /// <summary>Gets its size limit; 0 if it has none.</summary>
     public long LimitBytes { get; init; }
 
     /// <summary>Gets the number of events that a size limit has deleted within their retention, since the archive was opened.</summary>
@@ -86,7 +89,7 @@ public sealed record ArchiveRetention
     public IReadOnlyDictionary<string, DateTimeOffset>? HeldSince { get; init; }
 
     /// <summary>
-    /// Gets the size of the files that only legal holds keep from expiry or eviction. Absent if none, and in a tenant.
+    /// Gets the size of the files that only legal holds or open cases keep from expiry or eviction. Absent if none, and in a tenant.
     /// </summary>
     public long? HeldBytes { get; init; }
 
@@ -100,7 +103,7 @@ public sealed record RetentionForecast
     /// <summary>Gets the channel that has this limit. Absent for the limit of the whole archive.</summary>
     public string? Channel { get; init; }
 
-    /// <summary>Gets the limit.</summary>
+    /// <summary>Gets the limit; 0 if there is none.</summary>
     public long LimitBytes { get; init; }
 
     /// <summary>Gets the size that the configured retention needs.</summary>

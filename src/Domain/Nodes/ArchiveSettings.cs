@@ -5,13 +5,22 @@ namespace Massif.Domain;
 /// <summary>The section <c>core.archive</c> of a <c>node.yaml</c>: how long a core keeps events for search.</summary>
 /// <param name="Directory">Full path of its directory.</param>
 /// <param name="Days">Events that were ordered earlier than so many days ago are deleted.</param>
-/// <param name="LimitBytes">Size limit of everything in bytes; the oldest events are deleted first.</param>
+/// <param name="LimitBytes">Size limit of everything in bytes, or <see cref="NoLimit"/>. The oldest events are deleted first.</param>
 public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes)
 {
     /// <summary>The folder of an archive, or of its backup, that has a directory for each tenant except the default one.</summary>
     public const string TenantsFolder = "tenants";
 
-    private const long Gibibyte = 1024 * 1024 * 1024;
+    /// <summary>The size limit unless somebody has set one. Then only the days delete events.</summary>
+    public const long NoLimit = long.MaxValue;
+
+    private const long Gibibyte = 1024 * 1024 * 1024, DefaultCopyBytes = 10 * Gibibyte;
+
+    /// <summary>Gets whether somebody has set a size limit.</summary>
+    public bool HasLimit => LimitBytes != NoLimit;
+
+    /// <summary>Gets the most that stays local. Copies of cold objects always have a bound, because dropping one loses nothing.</summary>
+    public long LocalBytes => HasLimit || Cold is null ? LimitBytes : DefaultCopyBytes;
 
     /// <summary>Gets the channels with settings of their own.</summary>
     public IReadOnlyList<ArchiveChannel> Channels { get; init; } = [];
@@ -60,7 +69,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
         if (tenant.IsDefault) return this;
         var kept = tenant.Archive ?? Kept;
         var channels = kept.Channels.Select(channel => new ArchiveChannel(channel.Key, channel.Value, null, null));
-        var limit = Math.Min(LimitBytes, (tenant.Quotas.ArchiveGib * Gibibyte) ?? long.MaxValue);
+        var limit = Math.Min(LimitBytes, (tenant.Quotas.ArchiveGib * Gibibyte) ?? NoLimit);
         return new(Path.Combine(Directory, TenantsFolder, tenant.Name), kept.Days, limit)
         {
             Channels = [.. channels.OrderBy(channel => channel.Name, StringComparer.Ordinal)],
@@ -75,7 +84,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     /// <param name="directory">The directory of the file, to which paths are relative.</param>
     internal static ArchiveSettings? Read(YamlMap? map, string data, string directory)
     {
-        var usual = new ArchiveSettings(Path.Combine(data, "archive"), DomainArchive.Default.Days, 10 * Gibibyte)
+        var usual = new ArchiveSettings(Path.Combine(data, "archive"), DomainArchive.Default.Days, NoLimit)
         {
             Access = ColdSettings.In(data),
         };
@@ -84,7 +93,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
         var settings = new ArchiveSettings(
             Path.GetFullPath(map.Text("directory", usual.Directory), directory),
             (int)map.Integer("days", 1, DomainArchive.MaxDays, usual.Days),
-            map.Integer("limit_gib", 1, 1024 * 1024, usual.LimitBytes / Gibibyte) * Gibibyte);
+            map.Integer("limit_gib", 1, 1024 * 1024, 0) is > 0 and var limit ? limit * Gibibyte : NoLimit);
         var backup = map.Has("restore_from") ? Path.GetFullPath(map.Text("restore_from", ""), directory) : null;
         var cold = map.Map("cold", required: false) is { } section ? ColdSettings.Read(section, data, settings.Directory, directory) : null;
         settings = settings with

@@ -4,6 +4,7 @@ using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Holds;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Cold;
@@ -181,6 +182,13 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         var lostKeys = preview.HasOwnStore ? [] : removed.ToHashSet();
         var unreachable = await losses.FindUnreachableAsync(store, isMoved, id => !lostKeys.Contains(id), cancel);
         var ofTenants = isMoved ? await FindUnreachableOfTenantsAsync(present, store, now, cancel) : [];
-        return preview with { Unreachable = Sum(unreachable.Concat(ofTenants)) };
+        var lost = unreachable.Concat(ofTenants);
+        if (next.Archive?.Cold?.Location() is { } location && location != config.Domain.Archive?.Cold?.Location())
+        {
+            var found = lost.Any(piece => piece.IsHeld) ? null : new FoundStore(location, now);
+            await api.Model.QueryAsync(state => state.Get<AgreedHolds>().FoundStore = found, cancel);
+        }
+
+        return preview with { Unreachable = Sum(lost) };
     }
 }

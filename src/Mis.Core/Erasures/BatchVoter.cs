@@ -20,6 +20,10 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
 {
     private readonly Redaction _bare = new(named.Position, named.Channel, named.Indexes);
 
+    /// <summary>Gets the holds of the tenant. They include all that were added before the erasure, and are still in effect.</summary>
+    /// <remarks>The replicated state checks the events' arrival. Only a voter knows the own time of each.</remarks>
+    public IReadOnlyList<LegalHold> Holds { get; init; } = [];
+
     /// <summary>Returns the vote.</summary>
     /// <param name="stored">What the tenant's archive has at the position.</param>
     /// <param name="item">The batch as it was sealed; null if this core has no seal for the position.</param>
@@ -34,6 +38,7 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
         var parts = SetOf(before).RemoveFrom(stored);
         var found = ListEvents(parts, wanted);
         if (found.Events.Exists(one => one.Channel != named.Channel)) return Without(BatchFinding.Misnamed); // It may be on hold.
+        if (found.Events.Exists(one => IsHeldAt(one.OwnTime) && !IsHeldAt(one.Arrival))) return Without(BatchFinding.Held);
         var current = item is null ? null : earlier.Current(item);
         if (current is null or { Channels: [{ Channel: ContentSplitter.AllChannels }] })
             return found.Count == 0 ? Absent() : With(BatchFinding.Unsealed, _bare with { Batch = ItemOf(parts[0]) }, found);
@@ -62,7 +67,7 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
             foreach (var view in batch)
             {
                 if (!wanted.Contains((ushort)part.NumberOf(row++))) continue;
-                found.Events.Add((ErasedEvents.NameOf(Encoding.UTF8.GetString(view.Channel)), view.TimeObserved));
+                found.Events.Add((ErasedEvents.NameOf(Encoding.UTF8.GetString(view.Channel)), view.TimeObserved, view.OwnTime));
                 found.Traces.Add(view);
             }
         }
@@ -71,6 +76,8 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
     }
 
     private static BatchPart Unpack(PlacedBatch part) => new(part.Batch.Unpack().Bytes, part.Numbers);
+
+    private bool IsHeldAt(long time) => Holds.Any(hold => hold.Covers(ErasedEvents.ChannelOnHold(named.Channel), time, time));
 
     private SealedBatch ItemOf(PlacedBatch part) =>
         new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, [])
@@ -94,7 +101,7 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
         };
     }
 
-    private sealed record Found(List<(string Channel, long Arrival)> Events, TraceCollector Traces)
+    private sealed record Found(List<(string Channel, long Arrival, long OwnTime)> Events, TraceCollector Traces)
     {
         public int Count => Events.Count;
     }

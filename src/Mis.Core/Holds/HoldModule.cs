@@ -4,6 +4,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Replicated;
+using Massif.Replicated.Casework;
 using Massif.Replicated.Holds;
 
 namespace Massif.Mis.Core;
@@ -15,9 +17,13 @@ internal sealed class HoldModule(LedgerModule ledger) : CoreModule, IHostModule
     public override IEnumerable<ApiEndpoint> Polls => [HoldApi.List, FeedApi.Head];
 
     /// <summary>Returns the holds of a state for its archive; null below their feature level.</summary>
-    /// <param name="holds">Returns the application, on any thread.</param>
-    public IArchiveHolds? For(Func<AgreedHolds> holds) =>
-        _confirmation is null ? null : new StateHolds(() => holds().Current, _confirmation.Confirm);
+    /// <param name="state">Returns the state of a tenant, on any thread.</param>
+    public IArchiveHolds? For(Func<ReplicatedState> state) => _confirmation is null
+        ? null
+        : new StateHolds(() => state().Get<AgreedHolds>().Current, _confirmation.Confirm)
+        {
+            ReadAttached = () => state().Get<CaseFiles>().Attached.Current,
+        };
 
     public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
     {

@@ -2,9 +2,14 @@ using Massif.Archive;
 
 namespace Massif.Mis.Core.Keeping;
 
-/// <summary>The archives of a core, which stay open while the keeper of one epoch follows that of another.</summary>
+/// <summary>The archives of a core. They stay open for searches from one epoch to the next, and while they cannot be written.</summary>
+/// <remarks>Only the keeper changes it.</remarks>
 public sealed class OpenArchive : IDisposable
 {
+    // Copies and proofs are not tracked like searches, but they are short.
+    private static readonly TimeSpan CloseDelay = TimeSpan.FromSeconds(5);
+
+    private readonly List<(EventArchive Archive, long Time)> _replaced = [];
     private volatile IReadOnlyList<TenantArchive> _latest = [];
     private volatile bool _isOpen;
 
@@ -14,7 +19,7 @@ public sealed class OpenArchive : IDisposable
     /// <summary>Gets the archives by the number of their tenant, the default one first; none while they are not open.</summary>
     internal IReadOnlyList<TenantArchive> All => _isOpen ? _latest : [];
 
-    /// <summary>Gets those that were open last. Their gaps are still known after a failure.</summary>
+    /// <summary>Gets those that were open last. Their gaps are still known after they are closed.</summary>
     internal IReadOnlyList<TenantArchive> Latest => _latest;
 
     /// <summary>Gets or sets what all archives except the default one share; null while there are none.</summary>
@@ -26,22 +31,39 @@ public sealed class OpenArchive : IDisposable
     /// <summary>Closes the archives. No keeper may be running.</summary>
     public void Dispose()
     {
-        foreach (var own in Withdraw()) own.Archive.Dispose();
+        var open = All;
+        (_isOpen, Group) = (false, null);
+        foreach (var archive in open.Select(own => own.Archive).Concat(_replaced.Select(one => one.Archive))) archive.Dispose();
+        _replaced.Clear();
     }
 
-    /// <summary>Makes archives available in place of the earlier ones.</summary>
-    internal void Publish(IReadOnlyList<TenantArchive> archives)
+    /// <summary>Makes archives available in place of the earlier ones, and closes those of removed tenants.</summary>
+    internal void Publish(IReadOnlyList<TenantArchive> archives, TimeProvider time)
     {
+        var (before, staying) = (All, archives.ToDictionary(own => own.Tenant.Number, own => own.Archive));
         _latest = archives;
         _isOpen = true;
+        foreach (var own in before)
+        {
+            if (!staying.TryGetValue(own.Tenant.Number, out var successor)) own.Archive.Dispose();
+            else if (successor != own.Archive) _replaced.Add((own.Archive, time.GetTimestamp()));
+        }
     }
 
-    /// <summary>Makes the archives unavailable, and returns them for the caller to close.</summary>
-    internal IReadOnlyList<TenantArchive> Withdraw()
+    /// <summary>Ends all changes, so that the archives are opened again. They can be searched until then.</summary>
+    internal void Freeze()
     {
-        var open = All;
-        _isOpen = false;
+        foreach (var own in All) own.Archive.Freeze();
         Group = null;
-        return open;
+    }
+
+    /// <summary>Closes the archives that were opened again, once their searches have ended.</summary>
+    internal void CloseReplaced(TimeProvider time)
+    {
+        foreach (var idle in _replaced.FindAll(one => time.GetElapsedTime(one.Time) >= CloseDelay && !one.Archive.IsSearched))
+        {
+            idle.Archive.Dispose();
+            _replaced.Remove(idle);
+        }
     }
 }

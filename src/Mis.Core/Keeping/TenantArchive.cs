@@ -36,7 +36,7 @@ internal sealed class TenantArchive(DomainTenant tenant, ArchiveSettings setting
     public long? Tidied { get; set; }
 
     /// <summary>
-    /// Gets or sets whether legal holds left no room at the last run of its retention, so that its intake waits.
+    /// Gets or sets whether it had no room at the last run of its retention, so that its intake waits.
     /// </summary>
     public bool IsFull { get; set; }
 

@@ -47,7 +47,7 @@ public sealed class CoreLedger : IDisposable
             new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
             config.Domain.PresentTenants().Max(tenant => archive.For(tenant).Kept.LongestDays()),
             Path.Combine(config.Options.DataDirectory, "verified-seals"));
-        Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares)
+        Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LocalBytes / ColdSeals.LimitShares)
         {
             Lost = new(Path.Combine(config.Options.DataDirectory, LostSeals.FileName)),
         };

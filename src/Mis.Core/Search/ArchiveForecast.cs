@@ -16,7 +16,7 @@ internal static class ArchiveForecast
         var sharing = bytesPerDay.Where(rate => !limited.Exists(forecast => forecast.Channel == rate.Key))
             .Select(rate => (rate.Value, settings.Channels.FirstOrDefault(channel => channel.Name == rate.Key)?.Days ?? settings.Days));
         var reserved = limited.Sum(forecast => Math.Min(forecast.NeededBytes, forecast.LimitBytes));
-        var all = limited.Prepend(Predict(null, settings.LimitBytes, reserved, [.. sharing.DefaultIfEmpty((0, settings.Days))]));
+        var all = limited.Prepend(Predict(null, settings.LocalBytes, reserved, [.. sharing.DefaultIfEmpty((0, settings.Days))]));
         if (settings.Cold is null) return [.. all];
 
         // What exceeds a limit is in the cold tier.

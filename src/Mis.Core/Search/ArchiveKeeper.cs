@@ -24,7 +24,7 @@ namespace Massif.Mis.Core.Search;
 /// <param name="logger">The log of the node.</param>
 public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings settings, TimeProvider time, ILogger logger)
 {
-    private const string OutOfSpace = "the disk of the archive is full; free up space, or lower limit_gib and restart";
+    private const string OutOfSpace = "the disk of the archive has no space or no inodes left; make room, or shorten the retention";
 
     // A commit syncs the disk, so events are collected first. An archive that has caught up commits early enough that they are searchable
     // within a second. One that limits the edges commits often, so that their credit grows in small steps.
@@ -41,6 +41,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private List<ushort>? _full; // The tenants that the host was last told of.
     private long _skipped;
     private bool _hasExplainedLevel;
+    private bool _cannotWrite; // The last run has failed, and nothing has been stored since. The journal must keep what waits.
 
     /// <inheritdoc cref="ArchiveOptions.StreamsSql"/>
     public bool StreamsSql { get; init; }
@@ -72,7 +73,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the function that returns the size of the further seals that the holds of a tenant keep.</summary>
     public Func<ushort, long> HeldSealBytes { get; init; } = static _ => 0;
 
-    /// <summary>Gets the function that tells the host which tenants have no room because of their holds.</summary>
+    /// <summary>Gets the function that tells the host which tenants have no room.</summary>
     public Func<IReadOnlyList<ushort>, CancellationToken, Task> OnFull { get; init; } = static (_, _) => Task.CompletedTask;
 
     /// <summary>Gets the function that tells the host whether the archive waits for disk space.</summary>
@@ -155,7 +156,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     }
 
     /// <summary>Runs until it is cancelled.</summary>
-    /// <exception cref="IOException">The disk does not take the events.</exception>
+    /// <exception cref="IOException">The disk does not take the events. The <see cref="Shared"/> archives can still be read.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -166,8 +167,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
         catch (Exception failure)
         {
-            if (Error != failure.Message) LogError(logger, failure.Message);
-            Error = failure.Message;
+            var error = Archives.IsOpen ? failure.Message : $"{failure.Message} (an archive is not open, so neither can its stored events)";
+            if (Error != error) LogError(logger, error);
+            Error = error;
+            _cannotWrite = failure is IOException or UnauthorizedAccessException;
+            OnOutOfSpace(_cannotWrite);
             throw;
         }
         finally
@@ -193,7 +197,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var (writer, healing, cold, staysOpen) = (default(ArchiveWriter), default(Task), default(Task), false);
         try
         {
-            if (Open.All.Any(HasOtherDays)) Open.Dispose();
+            if (Open.All.Any(HasOtherDays)) Open.Freeze();
             var opener = new ArchiveOpener(Open, settings, Tenants, time, logger)
             {
                 Model = model,
@@ -204,6 +208,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             writer = opener.Open(cancel);
             var archives = writer.Archives;
             var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger) { HeldSealBytes = HeldSealBytes };
+            if (_cannotWrite)
+                foreach (var own in archives.Where(own => !own.Archive.IsFrozen)) tidier.Tidy(own, packs: false);
             if (ObjectsEnd is { } end)
                 foreach (var own in archives) own.Archive.EndObjectsAfter(end);
             var tiers = archives.Select(own => new ColdArchive(own.Tenant, own.Archive, () => tidier.Tidy(own)));
@@ -219,11 +225,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         finally
         {
             _uncommitted = null;
-            var closed = staysOpen ? [] : Open.Withdraw();
             closing.Cancel();
             healing?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
             cold?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
-            foreach (var own in closed) own.Archive.Dispose();
+            if (Shared is null) Open.Dispose();
+            else if (!staysOpen) Open.Freeze();
         }
     }
 
@@ -232,7 +238,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         Tenants.Prepend(DomainTenant.Default).FirstOrDefault(tenant => tenant.Number == own.Tenant.Number) is { IsRemoved: false } current
         && settings.For(current).Kept != own.Settings.Kept;
 
-    private long FindBudget() => settings.LimitBytes - Math.Min(SealBytes(), settings.LimitBytes / 2);
+    private long FindBudget() => settings.LocalBytes - Math.Min(SealBytes(), settings.LocalBytes / 2);
 
     private ArchiveOptions OptionsOf(DomainTenant tenant)
     {
@@ -340,13 +346,14 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (isNew) (reading, _uncommitted) = (reading ?? time.GetTimestamp(), next);
             if (reading is not { } began)
             {
+                (Error, _cannotWrite) = (null, false);
                 WaitForMore(feed, next, PauseOf(writer), cancel);
                 idle = time.GetTimestamp();
             }
             else if (IsCommitDue(isNew, idle, began))
             {
                 writer.Commit(next);
-                (idle, reading, _uncommitted, Error) = (time.GetTimestamp(), null, null, null);
+                (idle, reading, _uncommitted, Error, _cannotWrite) = (time.GetTimestamp(), null, null, null, false);
                 Wait(OnProgress(next, last, cancel));
             }
             else if (!isNew)
@@ -358,6 +365,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private void Tidy(ArchiveWriter writer, ArchiveTidier tidier, CancellationToken cancel)
     {
+        Open.CloseReplaced(time);
         if (_destroyed is not { } last || time.GetElapsedTime(last) >= ArchiveTidier.Interval)
         {
             Removed.Destroy(tenant => Wait(IsHeld(tenant, cancel)));
@@ -365,7 +373,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
 
         if (!writer.Archives.Any(tidier.IsDue)) return;
-        OnOutOfSpace(writer.Default.Archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
+        OnOutOfSpace(writer.Default.Archive.IsOutOfSpace || _cannotWrite); // First, because a full disk can make the next step fail.
         tidier.TidyDue();
         writer.Save(); // Otherwise files that have expired would count as lost after a crash.
         var full = writer.Archives.Where(own => own.IsFull).Select(own => own.Tenant.Number).ToList();
@@ -377,7 +385,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private bool PauseIfOutOfSpace(EventArchive archive, CancellationToken cancel)
     {
         var isOutOfSpace = archive.IsOutOfSpace;
-        OnOutOfSpace(isOutOfSpace);
+        OnOutOfSpace(isOutOfSpace || _cannotWrite);
         if (!isOutOfSpace)
         {
             if (Error == OutOfSpace) Error = null;

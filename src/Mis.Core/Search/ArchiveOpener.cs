@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
@@ -7,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Search;
 
-/// <summary>Opens the archives that an epoch needs and the one before it has not left open. It serves one call.</summary>
+/// <summary>Opens the archives that an epoch needs and that are not open for writing. It serves one call.</summary>
 /// <param name="open">The open archives.</param>
 /// <param name="settings">The settings of the core.</param>
 /// <param name="tenants">The tenants that the description lists.</param>
@@ -22,6 +23,7 @@ internal sealed partial class ArchiveOpener(
     private readonly List<EventArchive> _opened = [];
     private (uint Epoch, ulong Position)? _restart;
     private ArchiveProgress? _progress;
+    private ExceptionDispatchInfo? _failure;
     private ColdOptions? _store; // That of the default archive. All are closed together, so the others can use it.
 
     /// <summary>Gets what knows the last restart of the domain.</summary>
@@ -37,42 +39,71 @@ internal sealed partial class ArchiveOpener(
     public ColdServices? Cold { get; init; }
 
     /// <summary>Opens and publishes the archives, and closes those of removed tenants.</summary>
-    /// <exception cref="IOException">One cannot be opened. Nothing new is open then.</exception>
+    /// <exception cref="IOException">One cannot be opened or written. All that can be read are published nevertheless.</exception>
     public ArchiveWriter Open(CancellationToken cancel)
     {
+        open.CloseReplaced(time);
+        if (open.All.Any(own => own.Archive.IsFrozen)) open.Freeze(); // They share a group and a store.
         try
         {
-            var before = open.All;
-            var archives = OpenAll(before.ToDictionary(own => own.Tenant.Number, own => own.Archive), cancel);
+            var archives = OpenAll(open.All.ToDictionary(own => own.Tenant.Number, own => own.Archive), cancel);
+            open.Publish(archives, time);
+            _failure?.Throw();
             var writer = new ArchiveWriter(archives, open.Group, _progress);
             writer.Save();
-            open.Publish(archives);
-            _opened.Clear();
-            foreach (var removed in before.Select(own => own.Archive).Except(archives.Select(own => own.Archive))) removed.Dispose();
             return writer;
         }
         finally
         {
-            foreach (var archive in _opened) archive.Dispose();
+            foreach (var archive in _opened.Except(open.All.Select(own => own.Archive))) archive.Dispose();
         }
     }
+
+    // What the ledger has erased may not be on the disk yet.
+    private static void KeepHidden(EventArchive frozen, EventArchive successor) => successor.Erasures.Set(frozen.Erasures.Current);
 
     private List<TenantArchive> OpenAll(Dictionary<ushort, EventArchive> before, CancellationToken cancel)
     {
         if (tenants.Count > 0) _progress = new(settings.Directory, FindRestart(cancel));
         List<TenantArchive> archives = [Take(DomainTenant.Default, _progress?.Next ?? 1)];
-        if (_progress is null) return archives;
+        if (_progress is not { } progress) return archives;
         _store = archives[0].Archive.Options.Cold;
+        var next = progress.IsFirst ? archives[0].Archive.Next : progress.Next;
+        var hasFolder = Try(() =>
+        {
+            // Before the folder, which without the file means that the file was lost.
+            if (progress.IsFirst) progress.Save(archives);
+            open.Group ??= new(Directory.CreateDirectory(Path.Combine(settings.Directory, ArchiveSettings.TenantsFolder)).FullName, time);
+        });
+        foreach (var tenant in tenants.Where(tenant => !tenant.IsRemoved))
+        {
+            if (hasFolder && Try(() => archives.Add(Take(tenant, next)))) continue;
+            if (before.TryGetValue(tenant.Number, out var earlier)) archives.Add(Connect(tenant, earlier));
+        }
 
-        // Before the folder, which without the file means that the file was lost.
-        if (_progress.IsFirst) _progress.Save(archives);
-        var next = _progress.IsFirst ? archives[0].Archive.Next : _progress.Next;
-        open.Group ??= new(Directory.CreateDirectory(Path.Combine(settings.Directory, ArchiveSettings.TenantsFolder)).FullName, time);
-        archives.AddRange(tenants.Where(tenant => !tenant.IsRemoved).Select(tenant => Take(tenant, next)));
         return archives;
 
-        TenantArchive Take(DomainTenant tenant, ulong reached) =>
-            before.TryGetValue(tenant.Number, out var archive) ? Connect(tenant, archive) : OpenOne(tenant, reached, cancel);
+        TenantArchive Take(DomainTenant tenant, ulong reached)
+        {
+            if (before.TryGetValue(tenant.Number, out var archive) && !archive.IsFrozen) return Connect(tenant, archive);
+            var own = OpenOne(tenant, reached, cancel);
+            if (archive is not null) KeepHidden(archive, own.Archive);
+            return own;
+        }
+    }
+
+    private bool Try(Action action)
+    {
+        try
+        {
+            action();
+            return true;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            _failure ??= ExceptionDispatchInfo.Capture(failure);
+            return false;
+        }
     }
 
     private TenantArchive OpenOne(DomainTenant tenant, ulong reached, CancellationToken cancel)

@@ -1,3 +1,5 @@
+using Massif.Archive;
+using Massif.Domain;
 using Massif.Mis.Core.Keeping;
 using Microsoft.Extensions.Logging;
 
@@ -14,6 +16,9 @@ internal sealed partial class ArchiveTidier(
 {
     // The files of all tenants close at the same quarter of an hour. They take turns with reading, unless one has this many waiting.
     private const int MaxPostponedFiles = 2;
+
+    // Other tenants keep a fortieth of the disk above the reserve at which the journal stops.
+    private const int DiskShares = 40;
 
     private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(500);
 
@@ -45,21 +50,40 @@ internal sealed partial class ArchiveTidier(
         }
     }
 
+    /// <summary>Returns whether one archive takes so much of a filling disk that its tenant must wait, and not yet all.</summary>
+    /// <param name="space">The disk.</param>
+    /// <param name="bytes">The size of the archive on it.</param>
+    /// <param name="all">The sizes of all archives.</param>
+    public static bool CrowdsOthers(ArchiveSpace space, long bytes, IEnumerable<long> all) =>
+        space.Room < space.TotalBytes / DiskShares && bytes > space.TotalBytes / DiskShares && bytes > all.Average();
+
     /// <summary>Tidies one archive. For any thread.</summary>
-    public void Tidy(TenantArchive own)
+    /// <param name="own">The archive.</param>
+    /// <param name="packs">False only deletes.</param>
+    public void Tidy(TenantArchive own, bool packs = true)
     {
         using var scope = _gate.EnterScope();
-        var (archive, budget) = (own.Archive, findBudget());
+        var (archive, limit) = (own.Archive, LimitOf(own));
         var before = archive.Usage;
-        var limit = archives.Count == 1 ? budget : shares.Grant(own.Tenant.Number, budget, [.. archives.Select(DemandOf)]);
         archive.Held.SealBytes = HeldSealBytes(own.Tenant.Number);
-        archive.Tidy(time.GetUtcNow(), limit);
+        archive.Tidy(time.GetUtcNow(), limit, packs);
         var after = archive.Usage;
-        own.IsFull = after.IsFull && archives.Count > 1; // Without other tenants, only the journal stops the intake.
+
+        // Without other tenants, only the journal stops the intake.
+        own.IsFull = archives.Count > 1 && (after.IsFull || CrowdsOthers(archive.Options.Space(), OnDisk(own), archives.Select(OnDisk)));
         if (after.EvictedBytes == before.EvictedBytes) return;
         var setting = limit == QuotaOf(own) ? "the tenant's archive_gib" : "limit_gib";
         var log = TenantLogger.For(logger, own.Tenant);
         LogEvicted(log, after.EvictedEvents - before.EvictedEvents, after.EvictedBytes - before.EvictedBytes, setting);
+    }
+
+    private static long OnDisk(TenantArchive own) => own.Archive.Range.Bytes - own.Archive.Range.MemberBytes;
+
+    // The default bound of the cold tier's copies must not evict the events of an archive that lacks that tier.
+    private long LimitOf(TenantArchive own)
+    {
+        if (!archives[0].Settings.HasLimit && own.Archive.Options.Cold is null) return QuotaOf(own) ?? ArchiveSettings.NoLimit;
+        return archives.Count == 1 ? findBudget() : shares.Grant(own.Tenant.Number, findBudget(), [.. archives.Select(DemandOf)]);
     }
 
     // Local copies of cold objects count too. Otherwise each tenant could fill all the free room with them.

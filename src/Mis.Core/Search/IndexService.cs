@@ -59,8 +59,8 @@ internal sealed class IndexService(Func<IReadOnlyList<TenantArchive>> listArchiv
 
     // The limits of all tenants can add up to far more than the core has, so the index of each follows the size of its archive.
     private static long LimitOf(TenantArchive own) => own.Tenant.IsDefault
-        ? own.Settings.LimitBytes
-        : Math.Min(own.Settings.LimitBytes, MinLimitBytes + (2 * own.Archive.Range.Bytes));
+        ? own.Settings.LocalBytes
+        : Math.Min(own.Settings.LocalBytes, MinLimitBytes + (2 * own.Archive.Range.Bytes));
 
     private void Run(CancellationToken cancel)
     {
@@ -82,7 +82,7 @@ internal sealed class IndexService(Func<IReadOnlyList<TenantArchive>> listArchiv
         }
 
         bool Step(TenantArchive own, bool defersWork) =>
-            !cancel.IsCancellationRequested && own.Archive.Indexer.Step(LimitOf(own), defersWork, cancel);
+            !cancel.IsCancellationRequested && !own.Archive.IsFrozen && own.Archive.Indexer.Step(LimitOf(own), defersWork, cancel);
     }
 }
 

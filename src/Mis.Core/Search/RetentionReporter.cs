@@ -27,6 +27,9 @@ internal sealed class RetentionReporter(
     /// <summary>Gets whether the level of the domain allows a cold tier.</summary>
     public bool AllowsColdTier { get; init; }
 
+    /// <summary>Gets the function that returns which disk is running out of space or inodes.</summary>
+    public Func<string?> FindLowDisk { get; init; } = static () => null;
+
     /// <summary>Gets what measures the ledger; null without one.</summary>
     public LedgerScrubber? Ledger { get; init; }
 
@@ -37,13 +40,14 @@ internal sealed class RetentionReporter(
         List<(string, long)> stores = [(options.DataDirectory, journal.LimitBytes - journal.TotalBytes - journal.PastBytes)];
         var seals = Ledger?.Bytes.Seals ?? 0;
         if (archive is not null && !hasMembers())
-            stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archives.Sum(own => own.Archive.Range.Bytes) - seals));
+            stores.Add((effective!.Directory, ExpectedBytes(archives, now) - archives.Sum(own => own.Archive.Range.Bytes) - seals));
         stores.Add((options.DataDirectory, (Ledger?.BytesPerDay ?? 0) * LedgerForecastDays));
         return new()
         {
             JournalOldest = oldest,
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
+            LowDisk = FindLowDisk(),
             Archive = archive is null ? null : Describe(archive, effective!, seals, now),
             FullTenants = ListFull(archives),
             Keeps = _coldStore.Keeps(),
@@ -75,12 +79,20 @@ internal sealed class RetentionReporter(
         yield return Metric.Of("massif_archive_evicted_events_total", usages.Sum(usage => usage.EvictedEvents));
         yield return Metric.Of("massif_archive_held_bytes", usages.Sum(usage => usage.HeldBytes));
         yield return Metric.Of("massif_archive_last_eviction_timestamp_seconds", lastEviction?.ToUnixTimeSeconds() ?? 0);
-        yield return Metric.By("channel", "massif_archive_limit_bytes", ByChannel(forecast => forecast.LimitBytes));
+        var limits = ByChannel(forecast => forecast.LimitBytes).Where(limit => limit.Value > 0);
+        yield return Metric.By("channel", "massif_archive_limit_bytes", limits);
         yield return Metric.By("channel", "massif_archive_needed_bytes", ByChannel(forecast => forecast.NeededBytes));
 
         IEnumerable<KeyValuePair<string, long>> ByChannel(Func<RetentionForecast, long> value) =>
             archive.Forecasts.Select(forecast => KeyValuePair.Create(forecast.Channel ?? "", value(forecast)));
     }
+
+    // Without a limit, the archives grow until they have their retention.
+    private long ExpectedBytes(IReadOnlyList<TenantArchive> archives, DateTimeOffset now) =>
+        effective!.LocalBytes != ArchiveSettings.NoLimit
+            ? effective.LocalBytes
+            : archives.Sum(own => Math.Min(
+                own.Settings.LimitBytes, ArchiveForecast.Of(own.Settings, own.Archive.View.BytesPerDay(now))[0].NeededBytes));
 
     private ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, long seals, DateTimeOffset now)
     {
@@ -91,6 +103,8 @@ internal sealed class RetentionReporter(
             rate => rate.Value * (settings.Channels.Any(one => one.Name == rate.Key && one.LimitBytes is not null) ? 1 : withSeals));
         var held = settings.Channels.Select(channel => channel.Name).Append("")
             .Select(name => (Name: name, Since: archive.Held.SinceOf(name))).Where(one => one.Since is not null).ToList();
+        var forecasts = ArchiveForecast.Of(AllowsColdTier ? settings : settings with { Cold = null }, rates);
+        if (!settings.HasLimit) forecasts[0] = forecasts[0] with { LimitBytes = 0 };
         return new()
         {
             HeldSince = held.Count == 0 ? null : held.ToDictionary(one => one.Name, one => one.Since!.Value),
@@ -101,10 +115,10 @@ internal sealed class RetentionReporter(
             SpanSeconds = SecondsOf((usage.Newest > now ? now : usage.Newest) - usage.Oldest), // A clock step can leave agreed time ahead.
             Days = settings.Days,
             Bytes = usage.Bytes,
-            LimitBytes = settings.LimitBytes,
+            LimitBytes = settings.HasLimit ? settings.LimitBytes : 0,
             EvictedEvents = usage.EvictedEvents,
             LastEviction = usage.LastEviction,
-            Forecasts = ArchiveForecast.Of(AllowsColdTier ? settings : settings with { Cold = null }, rates),
+            Forecasts = forecasts,
         };
     }
 

@@ -10,6 +10,7 @@ using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Massif.Replicated.Holds;
 using Massif.Replicated.Losses;
+using Massif.Replicated.Outages;
 using Massif.Replicated.Time;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -58,11 +59,13 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         var options = core.Config.Options.Core!;
         var settings = core.Config.Options.ArchiveIn(core.Domain);
         var isColumnar = core.Domain.Has(Feature.ColumnarArchive);
+        var disks = WatchDisks(core, settings);
         var retention = new RetentionReporter(
             core.Config.Options, settings, host.Replica.Kernel.Journal, () => Archives?.All ?? [],
             () => isColumnar && !members.Listed.IsEmpty)
         {
             Ledger = ledger.Ledger?.Scrubber,
+            FindLowDisk = disks.FindLow,
             AllowsColdTier = core.Domain.Has(Feature.ColdTier),
         };
         ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
@@ -109,7 +112,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             Members = members,
             Cold = _cold,
             Losses = losses,
-            HoldsOf = tenant => holds?.For(() => host.State.Of(tenant.Number)!.Get<AgreedHolds>()),
+            HoldsOf = tenant => holds?.For(() => host.State.Of(tenant.Number)!),
             IsHeld = (tenant, cancel) => model.QueryAsync(state => state.Get<AgreedHolds>().Protects(tenant.Name), cancel),
             ReadTimeGaps = ReadTimeGaps,
             OnProgress = model.ReportArchivedAsync,
@@ -157,6 +160,18 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         api.MapJson(RetentionApi.Usage, call => Task.FromResult(UsageOf(ArchiveOf(call.Scope.Tenant))));
         new ArchivePreviewRoute(api, _config, ArchiveOf).Map();
         new AdoptionRoutes(api, Archive is null ? null : ArchiveOf, _cold, ledger.Ledger).Map();
+    }
+
+    private DiskWatch WatchDisks(CoreContext core, ArchiveSettings? settings)
+    {
+        var (data, percent) = (core.Config.Options.DataDirectory, core.Config.Options.Core!.StopAtFreePercent);
+        var disks = new DiskWatch([data, settings?.Directory ?? data], path => ArchiveSpace.Of(path, percent), TimeProvider.System);
+        if (!core.Domain.Has(Feature.WholeHolds)) return disks;
+        var poster = new Poster(ledger.Ledger!.Client, core.Domain, Claim.NameOfCore(core.Config.Self.Id), core.Config.Keys.Signature);
+        core.Services.Add(new("disks", cancel => disks.RunAsync(PostAsync, cancel)) { ShowsInHealth = false });
+        return disks;
+
+        Task<Rejection?> PostAsync(CancellationToken cancel) => poster.PostAsync(DiskAlarms.PostTopic, DiskAlarms.Low, cancel);
     }
 
     private Dictionary<string, ColdService> CreateColdOfTenants(CoreContext core, ArchiveSettings settings, CoreReadModel model)

@@ -135,11 +135,12 @@ public sealed class Journal
     /// <summary>Gets why the disk accepts no new payloads, as a message for the operator; null if it does.</summary>
     public string? Error => IsShortOfSpace
         ? $"less than {_stopAtFreePercent} % of the file system is free (stop_at_free_percent), so new batches wait. Free up disk space."
-        : WaitsForArchive ? "the disk of the archive is full, so new batches wait. Free up disk space."
+        : IsShortOfInodes ? "the file system has too few free inodes, so new batches wait. Delete other files on it."
+        : WaitsForArchive ? "the disk of the archive is full or fails, so new batches wait. Free up disk space."
         : _disk.Error;
 
     /// <summary>Gets whether the journal or the archive has less free space than the operator allows.</summary>
-    public bool IsFull => IsShortOfSpace || WaitsForArchive;
+    public bool IsFull => IsShortOfSpace || IsShortOfInodes || WaitsForArchive;
 
     /// <summary>
     /// Gets whether nothing needs the files that <see cref="BeginPurge"/> has marked. A restart reads two snapshots.
@@ -150,6 +151,8 @@ public sealed class Journal
     public long LastPurged => _purged;
 
     private bool IsShortOfSpace => _disk.FreeBytes < _disk.TotalBytes / 100 * _stopAtFreePercent;
+
+    private bool IsShortOfInodes => _disk.Inodes.AreBelow(_stopAtFreePercent);
 
     /// <summary>Returns the epochs that have a journal on a disk.</summary>
     internal static IReadOnlyCollection<uint> EpochsOn(IDisk disk)

@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
+using Massif.Replicated.Holds;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Casework;
@@ -25,7 +26,7 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenan
         .With<CaseFile>("incident alarms entries owner closed omitted")
         .With<CaseAlarm>("id rule title severity key first last count")
         .With<CaseEntry>("time by action text alarm alarms ledger attachments")
-        .With<CaseAttachment>("event query since until count");
+        .With<CaseAttachment>("event query since until count first last");
 
     private readonly SortedDictionary<string, CasePart> _parts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SortedSet<string>> _byIncident = [];
@@ -34,6 +35,8 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenan
     public int ByteLimit { get; } = tenant.Scale(MaxBytes, least: 256 * 1024);
 
     public int PartByteLimit => Math.Min(MaxPartBytes, ByteLimit / 4);
+
+    public AttachedPeriods Attached { get; } = new();
 
     public long LastChange { get; private set; }
 
@@ -76,6 +79,7 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenan
         }
 
         Add(new(id, ++LastChange, file));
+        Attached.Set(_parts[id]);
     }
 
     /// <summary>Makes room, oldest first. An open case with a note or an attachment always stays.</summary>
@@ -114,6 +118,7 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenan
         var parts = stored.Parts.Select(part => json.ReadCached<CasePart>(part.Utf8.Span)).DistinctBy(part => part.Id).ToList();
         Parts.ToList().ForEach(Remove);
         parts.ForEach(Add);
+        Attached.Reset(parts);
         (LastChange, Dropped) = (stored.Change, stored.Dropped);
     }
 

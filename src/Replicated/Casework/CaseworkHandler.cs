@@ -9,9 +9,16 @@ using static Massif.Replicated.Casework.CaseDesk;
 namespace Massif.Replicated.Casework;
 
 /// <summary>Attaches to, merges and splits incidents. The hash of a report only goes into the history and the ledger.</summary>
-internal sealed class CaseworkHandler(CaseDesk desk) : DecisionHandler<IncidentEdit>(DecisionKind.Incidents, "casework")
+internal sealed class CaseworkHandler(CaseDesk desk, DomainDescription domain)
+    : DecisionHandler<IncidentEdit>(DecisionKind.Incidents, "casework")
 {
-    protected override IncidentEdit? Parse(string text, ConfigErrors errors) => IncidentEdit.Parse(text, errors);
+    protected override IncidentEdit? Parse(string text, ConfigErrors errors)
+    {
+        var edit = IncidentEdit.Parse(text, errors);
+        if (domain.Has(Feature.WholeHolds) || edit?.NamesArrivals(text) is not true) return edit;
+        errors.Add(DecisionKind.Incidents, 0, "", IncidentEdit.Malformed);
+        return null;
+    }
 
     protected override Rejection? Validate(IncidentEdit request, DecisionContext context) => Rejection.Invalid(
         desk.Resolve(request.Incident) is not { } incident ? $"there is no incident {request.Incident}" : request.Do switch

@@ -14,7 +14,7 @@ internal static class ReplicatedCasework
         state.Get<AgreedIncidents>().Changed += desk.Follow;
         var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves), state.Domain.Tenant);
         return new(
-            Feature.Incidents, [files], [new CaseworkHandler(desk)],
+            Feature.Incidents, [files], [new CaseworkHandler(desk, state.Domain)],
             [new("cases of incidents, with their copies", 10L * files.ByteLimit)]);
     }
 }

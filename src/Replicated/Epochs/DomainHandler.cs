@@ -19,9 +19,16 @@ internal sealed class DomainHandler(DomainDescription domain, HeldStores held)
 
     // Only admission can refuse: once a description is ordered, the epoch has ended with it.
     protected override Rejection? Validate(DomainDescription request, DecisionContext context) =>
-        context.ChecksAll ? held.Check(request) : null;
+        context.ChecksAll ? held.Check(request, TimeOf(context)) : null;
 
     protected override IReadOnlyList<Change> Describe(DomainDescription request) => DomainDifference.Describe(domain, request);
 
-    protected override void Apply(DomainDescription request, DecisionContext context, PastDecision entry) => held.Inherit(request);
+    protected override void Apply(DomainDescription request, DecisionContext context, PastDecision entry)
+    {
+        held.BoundEarlier(request, TimeOf(context));
+        held.Inherit(request);
+    }
+
+    private static DateTimeOffset TimeOf(DecisionContext context) =>
+        DateTimeOffset.UnixEpoch.AddTicks(context.Time / TimeSpan.NanosecondsPerTick);
 }

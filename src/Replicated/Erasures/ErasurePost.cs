@@ -23,7 +23,7 @@ public enum BatchFinding : byte
     /// <summary>The tenant's batch at that position has no such events in that channel.</summary>
     Misnamed,
 
-    /// <summary>The ledger has an alarm on hold that lists one of the events.</summary>
+    /// <summary>A hold covers the own time of one of the events, or an alarm in the ledger that lists one.</summary>
     Held,
 }
 

@@ -21,7 +21,6 @@ internal sealed record AgreedRedaction(Redaction Redaction, long First, long Las
 internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds, HeldAlarms alarms)
 {
     private const string Misnamed = "the decision names events that their batch does not have in that channel";
-    private const string Held = "a legal hold covers an alarm in the ledger that quotes these events; see: massif hold ls";
 
     private readonly HashSet<string> _window = [.. erasure.Batches.Take(AgreedErasures.Window)];
     private readonly HashSet<string> _settled = [];
@@ -87,7 +86,7 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         HasRepeated |= vote.Finding == BatchFinding.Repeated;
         if (vote.Finding == BatchFinding.Repeated) return;
         var agreed = redaction is null ? null : new AgreedRedaction(redaction, vote.First, vote.Last, vote.Traces);
-        var withoutRedaction = vote.Finding == BatchFinding.Held ? Held : Misnamed;
+        var withoutRedaction = vote.Finding == BatchFinding.Held ? holds.RefusalByVote : Misnamed;
         if ((agreed is null ? withoutRedaction : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed)) is { } refusal)
         {
             _record = _record with { Refused = _record.Refused + count, Refusal = _record.Refusal ?? refusal };

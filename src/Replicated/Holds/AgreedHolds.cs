@@ -18,6 +18,15 @@ public sealed class AgreedHolds(DomainDescription domain)
 
     private readonly string _tenantOption = domain.Tenant.IsDefault ? "" : $" --tenant {domain.Tenant.Name}";
 
+    /// <summary>Gets why an erasure is refused on which the cores have voted that a hold covers it.</summary>
+    internal string RefusalByVote { get; } = domain.Has(Feature.WholeHolds)
+        ? "a legal hold covers these events, or an alarm in the ledger that quotes them; see: massif hold ls"
+        : "a legal hold covers an alarm in the ledger that quotes these events; see: massif hold ls";
+
+    /// <summary>Gets or sets the other cold store in which this core has found all held objects.</summary>
+    /// <remarks>It is no part of the state. Only admission reads it.</remarks>
+    internal FoundStore? FoundStore { get; set; }
+
     /// <summary>Returns why some events must not be deleted; null if no hold covers them.</summary>
     /// <inheritdoc cref="LegalHold.Covers" path="/param"/>
     public Rejection? Check(string? channel, long first, long last) =>
@@ -46,6 +55,15 @@ public sealed class AgreedHolds(DomainDescription domain)
         var error = TimeSpan.FromTicks(Math.Max(0, reset.From - reset.To) / TimeSpan.NanosecondsPerTick);
         var moved = Current.Holds.Select(hold => hold.Since <= reset.Now ? hold : hold with { Since = hold.Since - error });
         Current = new([.. moved], Current.Version + 1);
+    }
+
+    /// <summary>Ends the protection of the holds that the tenant itself has added, by a time at the latest.</summary>
+    internal void Bound(DateTimeOffset latest)
+    {
+        if (!Current.Holds.Any(Exceeds)) return;
+        Current = new([.. Current.Holds.Select(hold => Exceeds(hold) ? hold with { ProtectedUntil = latest } : hold)], Current.Version + 1);
+
+        bool Exceeds(LegalHold hold) => hold.IsImposed is not true && !(hold.ProtectedUntil <= latest);
     }
 
     /// <summary>Takes over the holds of a tenant that is removed.</summary>

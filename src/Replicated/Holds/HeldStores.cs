@@ -8,11 +8,20 @@ namespace Massif.Replicated.Holds;
 internal sealed class HeldStores(ModuleSet provider)
 {
     /// <summary>Returns why the holds do not allow other settings of an archive; null if they do. Holds override shorter days.</summary>
-    public static Rejection? Check(AgreedHolds holds, DomainArchive? before, DomainArchive? after)
+    /// <param name="holds">The holds of a tenant.</param>
+    /// <param name="before">Its present settings.</param>
+    /// <param name="after">The next ones.</param>
+    /// <param name="isCopied">Whether this core has found the held objects in the next store. It cannot for a removed tenant.</param>
+    public static Rejection? Check(AgreedHolds holds, DomainArchive? before, DomainArchive? after, bool isCopied = false)
     {
         if (before is null) return null;
-        if (ArchiveShortening.Between(before, before with { Cold = after?.Cold }) is [var loss, ..])
-            return holds.CheckNone($"no description is accepted in which {loss}", removedTenant: RemovedTenantOf(holds));
+        var losses = ArchiveShortening.Between(before, before with { Cold = after?.Cold }).ToList();
+        if (isCopied && RemovedTenantOf(holds) is null) losses.Remove(ArchiveShortening.Moved);
+        if (losses is [var loss, ..])
+        {
+            var unless = loss == ArchiveShortening.Moved ? " to where the cores have not just found all held objects," : "";
+            return holds.CheckNone($"no description is accepted in which {loss}{unless}", removedTenant: RemovedTenantOf(holds));
+        }
 
         // Without its own retention, a channel is searched only as far back as the others.
         var merged = before.Channels.Keys.Except(after?.Channels.Keys ?? []).Order(StringComparer.Ordinal);
@@ -31,11 +40,14 @@ internal sealed class HeldStores(ModuleSet provider)
             : provider.Get<AgreedHolds>().CheckNone(what, removedTenant: tenant);
 
     /// <summary>Returns why the next description would put held events out of reach; null if it would not.</summary>
-    public Rejection? Check(DomainDescription next) => FirstOf(state =>
+    /// <param name="next">The description.</param>
+    /// <param name="now">The time of this core.</param>
+    public Rejection? Check(DomainDescription next, DateTimeOffset now = default) => FirstOf(state =>
     {
+        var isCopied = provider.Get<AgreedHolds>().FoundStore?.Allows(next.Archive?.Cold, now) is true;
         var (holds, tenant) = (state.Get<AgreedHolds>(), state.Domain.Tenant);
         return next.FindTenant(tenant.Name) is { } staying
-            ? Check(holds, ArchiveOf(provider.Domain, tenant), ArchiveOf(next, staying))
+            ? Check(holds, ArchiveOf(provider.Domain, tenant), ArchiveOf(next, staying), isCopied)
             : holds.CheckNone($"the tenant {tenant.Name} cannot be removed");
     });
 
@@ -47,9 +59,16 @@ internal sealed class HeldStores(ModuleSet provider)
             provider.Get<AgreedHolds>().Inherit(state.Domain.Tenant.Name, state.Get<AgreedHolds>().Current.Holds);
     }
 
+    /// <summary>Bounds the holds that tenants have added so far, if a description is the first with such a bound.</summary>
+    public void BoundEarlier(DomainDescription next, DateTimeOffset now)
+    {
+        if (provider.Domain.Has(Feature.WholeHolds) || !next.Has(Feature.WholeHolds)) return;
+        foreach (var state in provider.WithTenants.Skip(1)) state.Get<AgreedHolds>().Bound(now.AddDays(TenantQuotas.DefaultHoldDays));
+    }
+
     // The events of a removed tenant may be in the cold store too.
     private static string? RemovedTenantOf(AgreedHolds holds) =>
-        holds.Current.Holds is [var first, ..] ? first.RemovedTenant : null;
+        holds.Current.Holds.Select(hold => hold.RemovedTenant).FirstOrDefault(tenant => tenant is not null);
 
     private static DomainArchive? ArchiveOf(DomainDescription domain, DomainTenant tenant) =>
         tenant.Archive is { } own ? own with { Cold = domain.Archive?.Cold } : domain.Archive;

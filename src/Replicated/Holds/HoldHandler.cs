@@ -10,10 +10,12 @@ namespace Massif.Replicated.Holds;
 internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds, Func<UnfinishedErasures?> findUnfinished)
     : DecisionHandler<HoldDecision>(DecisionKind.Holds, holds.Name)
 {
+    private int HoldDays => domain.Tenant.Quotas.HoldDays ?? TenantQuotas.DefaultHoldDays;
+
     protected override HoldDecision? Parse(string text, ConfigErrors errors) => HoldDecision.Parse(text, errors);
 
     protected override Rejection? Validate(HoldDecision request, DecisionContext context) =>
-        request.Add is { } hold ? CheckNew(hold, TimeOf(context)) : CheckLift(request.Lift!, context);
+        request.Add is { } hold ? CheckNew(hold, TimeOf(context)) ?? CheckBound(hold, context) : CheckLift(request.Lift!, context);
 
     protected override IReadOnlyList<Change> Describe(HoldDecision request) => [request.Describe()];
 
@@ -39,6 +41,19 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds, F
         return hold.Channel is null || IsKnown(hold.Channel) ? null : Rejection.Invalid(
             $"the domain has no channel {hold.Channel}. To hold the events of a removed one, hold all channels");
     }
+
+    private Rejection? CheckBound(NewHold hold, DecisionContext context)
+    {
+        if (hold.For is null || !(KeepPeriod.EndOf(hold.For, TimeOf(context)) > FindBound(context))) return null;
+        return new(
+            RejectionCodes.Forbidden,
+            Invariant($"a hold of this tenant can be protected for at most {HoldDays} days, and then stays until it is lifted. ")
+            + $"The provider can allow more with: massif tenant set {domain.Tenant.Name} --hold-days N");
+    }
+
+    // While a hold is protected, the provider can neither remove the tenant nor give up the cold store.
+    private DateTimeOffset? FindBound(DecisionContext context) =>
+        domain.Has(Feature.WholeHolds) && !domain.Tenant.IsDefault && !IsOfProvider(context) ? TimeOf(context).AddDays(HoldDays) : null;
 
     // A removed channel with its own retention still has events.
     private bool IsKnown(string channel) =>
@@ -79,7 +94,7 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds, F
             Reason = hold.Reason,
             EarlierErasures = findUnfinished(),
             IsImposed = isImposed ? true : null,
-            ProtectedUntil = period is null ? null : KeepPeriod.EndOf(period, now),
+            ProtectedUntil = new[] { period is null ? null : KeepPeriod.EndOf(period, now), FindBound(context) }.Min(),
         };
     }
 }

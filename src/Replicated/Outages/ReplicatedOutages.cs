@@ -22,6 +22,10 @@ internal static class ReplicatedOutages
         return new(Feature.Outages, [outages], [], [new("outages of nodes", 128L * state.Domain.Nodes.Count)]);
     }
 
+    public static StateModule CreateDisks(ModuleSet state) => new(
+        Feature.WholeHolds, [new DiskAlarms(state.Domain, state.Get<Correlation>())], [],
+        [new("alarms about disks", 512L * state.Domain.Nodes.Count)]);
+
     public static StateModule CreateDivergence(ModuleSet state) => new(
         Feature.StateRepair, [new DivergenceAlarms(state.Domain, state.Get<Correlation>())], [],
         [new("alarms about diverged cores", 64L * state.Domain.Nodes.Count)]);

@@ -8,6 +8,9 @@ internal static class Examples
     /// <summary>A warden's post.</summary>
     public const string Starts = StartIds.Topic + "\n0123456789ab ba9876543210\n";
 
+    /// <summary>A core's post.</summary>
+    public const string LowDisk = "disks\nlow\n";
+
     public static readonly (string Kind, string Text)[] All =
     [
         (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),

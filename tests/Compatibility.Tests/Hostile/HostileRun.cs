@@ -89,6 +89,7 @@ internal sealed partial class HostileRun
             foreach (var (kind, text) in Examples.All) PlayExample(kind, text, Signers[0]);
             foreach (var node in cores.Domain.Members.Where(node => node.Warden is not null).Take(1))
                 PlayExample(Post.Kind, Examples.Starts, Claim.NameOfWarden(node.Id));
+            PlayExample(Post.Kind, Examples.LowDisk, Claim.NameOfCore(cores.Domain.Replicas[0].Id));
             foreach (var kind in cores.Steady.DecisionKinds.Order(StringComparer.Ordinal).ToList())
             {
                 if (_random.Next(4) == 0) _time += Day << _random.Next(10);

@@ -27,7 +27,7 @@ public sealed class LegalHoldTests
         await it.StartHereAsync("core1");
         await it.MetricAsync("core1", all => all.Sum("massif_archive_held_bytes") > 0, "it holds nothing");
         await Wait.UntilAsync(
-            async () => (await it.CommandAsync("status")).Output.Contains("core1: legal holds keep", StringComparison.Ordinal),
+            async () => (await it.CommandAsync("status")).Output.Contains("core1: legal holds or open", StringComparison.Ordinal),
             () => "the status has no warning");
         Assert.Equal(0, (await it.MetricsAsync("core1")).Sum(Evicted));
 

@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Casework;
+using Massif.Replicated.Holds;
 using static Massif.Contracts.AlarmVerb;
 using static Massif.Contracts.IncidentEdit;
 using static Massif.Domain.RejectionCodes;
@@ -176,6 +177,47 @@ public sealed class CaseworkTests
         for (var i = 0; i < 30; i++) Assert.Null(Act(Close, new('\u20ac', 1_000), [.. Enumerable.Range(0, 100).Select(_ => Raise())]));
         Assert.NotEqual(0, Desk.Query(worked).Dropped);
         Assert.Equal("found", NotesOf(worked));
+    }
+
+    [Fact]
+    public void The_archive_keeps_the_attached_events_while_their_case_is_open()
+    {
+        var (id, one) = (Raise(), new CaseAttachment("edge1/1/1/0"));
+        Assert.Null(Edit(new(Attach, id, Attachments: [one with { First = 500, Last = 500 }, Search with { First = 700, Last = 900 }])));
+        Restart();
+        var holds = new StateHolds(() => new([], 0), () => true) { ReadAttached = () => Desk.Files.Attached.Current };
+        Assert.Equal([(5, 6), (7, 10)], Kept());
+
+        Assert.Null(Edit(new(Detach, id, Attachments: [one])));
+        Assert.Equal([(7, 10)], Kept());
+        Assert.Null(Act(Close, null, id));
+        Assert.Empty(Kept());
+        Assert.Null(Act(Reopen, null, id));
+        Assert.Equal([(7, 10)], Kept());
+
+        IEnumerable<(long, long)> Kept() => holds.Current.Select(hold => (TicksOf(hold.Since), TicksOf(hold.Until!.Value)));
+
+        static long TicksOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks;
+    }
+
+    [Fact]
+    public void Attached_periods_are_bounded_in_number_and_do_not_reach_into_the_future()
+    {
+        var id = Raise();
+        var items = Enumerable.Range(1, 200).Select(n => new CaseAttachment($"edge1/1/{n}/0") { First = n * n, Last = n * n }).ToList();
+        items.Add(Search with { First = 50_000, Last = long.MaxValue });
+        foreach (var some in items.Chunk(100)) Assert.Null(Edit(new(Attach, id, Attachments: some)));
+
+        var periods = Desk.Files.Attached.Current;
+        Assert.Equal((AttachedPeriods.MaxCount, (_rig.Second + 3_600) * 1_000_000_000), (periods.Count, periods[^1].Last));
+        Assert.All(items, item => Assert.Contains(periods, period => period.Has(item.First!.Value)));
+    }
+
+    [Fact]
+    public void Level_4_rejects_the_times_of_an_attachment()
+    {
+        _rig = new(FeatureLevels.Level4);
+        Assert.Equal(Invalid, Edit(new(Attach, Raise(), Attachments: [Search with { First = 1, Last = 2 }])));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Replicated.Erasures;
@@ -98,6 +99,22 @@ public sealed class AgreedErasureTests
         Assert.Equal((2, null), (_rig.Last.Refused, _rig.Redactions.Last));
         Assert.Contains("the legal hold case", _rig.Last.Refusal, StringComparison.Ordinal);
         Assert.DoesNotContain("alarm", _rig.Last.Refusal, StringComparison.Ordinal); // The held alarm would stop it too.
+    }
+
+    [Fact]
+    public void A_hold_refuses_the_events_that_are_dated_in_its_period_and_not_those_that_only_span_it()
+    {
+        var rig = new ErasureRig(FeatureLevels.Newest);
+        var hold = new NewHold("case", DateTimeOffset.UnixEpoch.AddDays(2)) { Until = DateTimeOffset.UnixEpoch.AddDays(3) };
+        Assert.Null(rig.Order(DecisionKind.Holds, new HoldDecision(hold).ToText()));
+        var lines = Enumerable.Range(2, 3).Select(day => System.Text.Encoding.UTF8.GetBytes($"<13>1 1970-01-0{day}T12:00:00Z a b - - - c"));
+        var batch = rig.Send(Samples.Batch(rig.Second * 1_000_000_000, lines, draft => draft.Channel = EventChannel.Encode("events")), 3);
+
+        rig.Erase(Some(batch, 1));
+        Assert.Equal((1, null), (rig.Last.Refused, rig.Redactions.Last));
+        Assert.Contains("a legal hold covers these events", rig.Last.Refusal, StringComparison.Ordinal);
+        rig.Erase(Some(batch, 0, 2));
+        Assert.Equal((0, 0, 1), (rig.Last.Refused, rig.Last.Pending, rig.Redactions.All.Count()));
     }
 
     [Fact]

@@ -9,6 +9,7 @@ using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Tests.Decisions;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Erasures;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Ledgers;
 
 namespace Massif.Mis.Core.Tests.Erasures;
@@ -104,7 +105,8 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
     public PlacedBatch StoredOf(ErasedEvents events) => _archive[events.Position];
 
     public BatchVote VoteOn(ErasedEvents events, bool hasSeal = true) =>
-        new BatchVoter(events, DomainTenant.DefaultName, Redactions).Vote([StoredOf(events)], hasSeal ? SealOf(events) : null);
+        new BatchVoter(events, DomainTenant.DefaultName, Redactions) { Holds = Test.State.Get<AgreedHolds>().Current.Holds }
+            .Vote([StoredOf(events)], hasSeal ? SealOf(events) : null);
 
     public string? Order(string kind, string text) => Test.Order(_rig.Sign(kind, "operator", text), Second)?.Code;
 

@@ -14,9 +14,9 @@ public sealed class TenantHoldTests
     private static readonly DomainTenant Acme =
         new(1, "acme") { Operators = [EvidenceRig.NewAdministrator("tom") with { Tenant = "acme" }] };
 
-    private readonly DomainDescription _domain = DomainEdit.WithTenants(new DecisionRig(FeatureLevels.Level4).Domain, [Acme]);
-    private readonly ReplicatedState _state;
     private readonly MemoryLedger _ledger = new();
+    private DomainDescription _domain = DomainEdit.WithTenants(new DecisionRig(FeatureLevels.Level4).Domain, [Acme]);
+    private ReplicatedState _state;
     private long _second = 1_000_000;
 
     public TenantHoldTests() => _state = new TestState(_domain, ledger: _ledger).State;
@@ -63,6 +63,63 @@ public sealed class TenantHoldTests
         Assert.Null(holds.Check(null, 0, 1));
         Assert.Null(Decide("default", "operator", new(Lift: "acme/case")));
         Assert.False(holds.Protects("acme"));
+    }
+
+    [Theory]
+    [InlineData(null, 90)]
+    [InlineData(400, 400)]
+    public void A_tenant_protects_a_hold_only_for_the_days_that_the_provider_allows(int? quota, int days)
+    {
+        var domain = new DomainDescription("test", 0, 0, 0, 1, false, _domain.Nodes, _domain.Channels, new(), FeatureLevels.Newest)
+        {
+            Operators = [EvidenceRig.NewAdministrator("operator"), EvidenceRig.NewAdministrator("second")],
+        };
+        _domain = DomainEdit.WithTenants(domain, [Acme with { Quotas = new() { HoldDays = quota } }]);
+        _state = new TestState(_domain).State;
+        Assert.Equal(Forbidden, Decide("acme", "tom", new(Case with { For = $"{days + 1}d" })));
+        Assert.Null(Decide("acme", "tom", new(Case with { Name = "longest", For = $"{days}d" })));
+        Assert.Null(Decide("acme", "tom", new(Case with { For = null })));
+        Assert.Null(Decide("acme", "operator", new(Case with { Name = "imposed", For = null })));
+
+        _second += (days * 86_400) - 10;
+        Assert.Equal(Forbidden, Decide("acme", "operator", new(Lift: Case.Name)));
+        _second += 10;
+        Assert.Null(Decide("acme", "operator", new(Lift: Case.Name)));
+        Assert.Equal(Forbidden, Decide("acme", "operator", new(Lift: "imposed")));
+    }
+
+    [Fact]
+    public void The_upgrade_bounds_the_holds_that_tenants_have_added_before()
+    {
+        Assert.Null(Decide("acme", "tom", new(Case with { For = "100y" })));
+        Assert.Null(Decide("acme", "operator", new(Case with { Name = "imposed", For = "100y" })));
+        Assert.Null(Decide("default", "operator", new(Case with { For = "100y" })));
+        var now = DateTimeOffset.FromUnixTimeSeconds(_second);
+
+        new HeldStores(_state).BoundEarlier(_domain, now);
+        Assert.Equal([2070, 2070, 2070], Years());
+        new HeldStores(_state).BoundEarlier(DomainEdit.Upgrade(_domain, FeatureLevels.Newest), now);
+        Assert.Equal([2070, 1970, 2070], Years());
+
+        IEnumerable<int> Years() =>
+            _state.AllTenants.SelectMany(state => state.Get<AgreedHolds>().Current.Holds).Select(hold => hold.ProtectedUntil!.Value.Year);
+    }
+
+    [Fact]
+    public void The_cold_store_moves_under_a_hold_only_to_where_the_core_has_just_found_the_held_objects()
+    {
+        var archive = new DomainArchive(30) { Cold = new("s3://old", "") };
+        _domain = DomainEdit.Keep(_domain, archive);
+        _state = new TestState(_domain).State;
+        Assert.Null(Decide("acme", "tom", new(Case)));
+        var (held, now) = (new HeldStores(_state), DateTimeOffset.FromUnixTimeSeconds(_second));
+        Assert.Equal(Forbidden, Move("s3://new", now));
+
+        _state.Get<AgreedHolds>().FoundStore = new(new DomainColdStore("s3://new", "").Location(), now);
+        Assert.Null(Move("s3://new", now));
+        Assert.Equal((Forbidden, Forbidden), (Move("s3://other", now), Move("s3://new", now.AddHours(1))));
+
+        string? Move(string url, DateTimeOffset time) => held.Check(DomainEdit.Keep(_domain, new(30) { Cold = new(url, "") }), time)?.Code;
     }
 
     private string? Erase(string tenant) =>

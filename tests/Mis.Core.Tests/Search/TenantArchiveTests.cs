@@ -149,6 +149,66 @@ public sealed class TenantArchiveTests : IDisposable
         await RunAsync([Acme, Beta], _ => Assert.Empty(_full!));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_archive_that_cannot_be_written_or_opened_withdraws_nothing_also_after_a_restart(bool isOpened)
+    {
+        Deliver(DomainTenant.Default, Acme);
+        await RunAsync([Acme, Beta], _ => { });
+        var obstruction = isOpened ? Path.Combine(DirectoryOf(Beta), "00000000000000000001.new") : DirectoryOf(Beta);
+        Directory.Delete(DirectoryOf(Beta));
+        if (isOpened) Directory.CreateDirectory(obstruction);
+        else await File.WriteAllTextAsync(obstruction, "");
+        Deliver(Beta);
+
+        using var shared = new OpenArchive();
+        var pauses = false;
+        var keeper = new ArchiveKeeper(_replica, new(_directory, 36_500, _limitBytes), TimeProvider.System, NullLogger.Instance)
+        {
+            Tenants = [Acme, Beta],
+            Shared = shared,
+            IsColumnar = true,
+            IsLimiting = () => true,
+            OnOutOfSpace = isOut => pauses = isOut,
+        };
+        for (var attempt = 0; attempt < 2; attempt++)
+        {
+            await Assert.ThrowsAnyAsync<SystemException>(() => keeper.RunAsync(default));
+            Assert.Equal([1, 2], keeper.Archives.All.Take(2).Select(CountOf));
+            Assert.Contains(obstruction, keeper.Error, StringComparison.Ordinal);
+            Assert.Equal((true, !isOpened), (pauses, keeper.Error!.Contains("not open", StringComparison.Ordinal)));
+        }
+
+        if (isOpened) Directory.Delete(obstruction);
+        else File.Delete(obstruction);
+        using var stop = new CancellationTokenSource();
+        var run = keeper.RunAsync(stop.Token);
+        await Wait.UntilAsync(() => run.IsCompleted || keeper.Error is null);
+        await stop.CancelAsync();
+        await run;
+        Assert.Equal([1, 2, 3], keeper.Archives.All.Select(CountOf));
+
+        static int CountOf(TenantArchive own)
+        {
+            var count = 0;
+            own.Archive.View.Export(new(1, own.Archive.Range.Last), _ => count++, default);
+            return count;
+        }
+    }
+
+    [Fact]
+    public void On_a_filling_disk_only_the_tenants_wait_that_take_more_than_their_share()
+    {
+        long[] sizes = [1, 80, 12];
+        var (filling, roomy) = (new Archive.ArchiveSpace(FreeBytes: 7 << 20, TotalBytes: 100 << 20), 8 << 20);
+        Assert.Equal([false, true, false], sizes.Select(size => Crowds(filling, size << 20)));
+        Assert.False(Crowds(filling with { FreeBytes = roomy }, 80 << 20));
+        Assert.False(ArchiveTidier.CrowdsOthers(filling, 1 << 20, [1 << 20, 0])); // Other files fill the disk.
+
+        bool Crowds(Archive.ArchiveSpace space, long bytes) => ArchiveTidier.CrowdsOthers(space, bytes, sizes.Select(size => size << 20));
+    }
+
     private static long[] EventsOf(ArchiveKeeper keeper) => [.. keeper.Archives.All.Select(own => own.Archive.Range.Events)];
 
     private string DirectoryOf(DomainTenant tenant) => Path.Combine(_directory, "tenants", tenant.Name);

@@ -129,6 +129,13 @@ public sealed class VoterProtocolTests : IDisposable
         disk.FreeBytes--;
         _world.Pass(1_500);
         AllSay(error: null, "the disk of core2 is full; make room");
+
+        (disk.FreeBytes, disk.Inodes) = (disk.TotalBytes, new(Free: 50, Total: 1_000));
+        _world.Pass(1_500);
+        AllSay(error: null);
+        disk.Inodes = new(Free: 49, Total: 1_000);
+        _world.Pass(1_500);
+        AllSay(error: null, "the disk of core2 is full; make room");
     }
 
     [Fact]

@@ -44,7 +44,7 @@ internal sealed class DiskCheck : IDomainCheck
     }
 
     private static string Remedy(string id) =>
-        $"free up space on the disk of {id}, or lower its journal_limit_mib or archive.limit_gib and restart it";
+        $"free up space on the disk of {id}, shorten the retention, or lower its journal_limit_mib and restart it";
 
     private static async Task<Finding?> JudgeRenewalAsync(CheckedDomain domain, string id, ReplicaReport report, CancellationToken cancel)
     {

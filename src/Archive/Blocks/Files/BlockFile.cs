@@ -12,6 +12,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     private const string Fresh = ".new";
     private const string Packed = ".events";
+    private const int ReadOnlyFileSystem = 30; // EROFS
 
     private readonly SafeFileHandle _file;
 
@@ -23,6 +24,9 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     /// <summary>Gets or sets whether nothing may be appended, because it is being copied to members.</summary>
     public bool IsSealed { get; set; }
+
+    /// <summary>Gets why it is open only for reading, although it should take more blocks; otherwise null.</summary>
+    public string? WriteError { get; private set; }
 
     /// <summary>Gets whether its blocks are packed.</summary>
     public bool IsPacked => Path.EndsWith(Packed, StringComparison.Ordinal);
@@ -46,7 +50,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     /// <summary>Returns the files of a directory, packed ones or new ones, in the order of the first positions.</summary>
     public static IEnumerable<BlockFile> OpenAll(string directory, bool arePacked) =>
         Directory.EnumerateFiles(directory, $"0*{(arePacked ? Packed : Fresh)}").Order(StringComparer.Ordinal)
-            .Select(path => Open(path, FileAccess.ReadWrite));
+            .Select(OpenAsPermitted);
 
     /// <summary>Opens the packed files of a directory for reading only.</summary>
     public static IEnumerable<BlockFile> ReadAll(string directory) =>
@@ -129,10 +133,10 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     /// <summary>Removes a block and all behind it.</summary>
     public void CutFrom(ArchiveBlock block)
     {
-        RandomAccess.SetLength(_file, block.Offset);
         var kept = Blocks.RemoveAll(other => other.Offset >= block.Offset);
         Clear();
         foreach (var other in kept) Add(other.Head);
+        Truncate();
     }
 
     /// <inheritdoc />
@@ -155,7 +159,12 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     public void CutIncomplete()
     {
         if (Blocks.Count > 0 && !Blocks[^1].IsWhole()) CutFrom(Blocks[^1]);
-        RandomAccess.SetLength(_file, Length);
+        Truncate();
+    }
+
+    private void Truncate()
+    {
+        if (WriteError is null) RandomAccess.SetLength(_file, Length);
     }
 
     private void Append(byte[] block, Action<SafeFileHandle> sync)
@@ -178,6 +187,20 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     {
         foreach (var block in Blocks.Where(block => block.Offset + block.Head.TotalLength > end)) MarkDamaged(block.Offset);
         return new($"{Path} has been truncated.");
+    }
+
+    private static BlockFile OpenAsPermitted(string path)
+    {
+        try
+        {
+            return Open(path, FileAccess.ReadWrite);
+        }
+        catch (Exception failure) when (failure is UnauthorizedAccessException or IOException { HResult: ReadOnlyFileSystem })
+        {
+            var file = Open(path, FileAccess.Read);
+            file.WriteError = failure.Message;
+            return file;
+        }
     }
 
     private static BlockFile Open(string path, FileAccess access, string? finalPath = null)

@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Compatibility.Recorder;
 
-/// <summary>Administrators add and lift legal holds.</summary>
+/// <summary>Administrators add and lift legal holds, and a core reports that its disk is filling up.</summary>
 internal static class HoldScenario
 {
     public static void Run(Scenario s)
@@ -20,6 +20,10 @@ internal static class HoldScenario
         s.Reject("guest", DecisionKind.Holds, Add(hold with { Name = "of-an-analyst" }));
         s.Reject("ann", DecisionKind.Holds, new HoldDecision(Lift: hold.Name).ToText());
         s.Reject("ann", DecisionKind.Ledger, "erase: [1]\n");
+
+        s.Post("core/core1", "disks", "low");
+        s.Restore();
+        s.Post("core/core1", "disks", "low", Outcome.Rejected);
     }
 
     private static string Add(NewHold hold) => new HoldDecision(hold).ToText();
