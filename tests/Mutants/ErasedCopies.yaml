@@ -27,3 +27,17 @@
       find: 'GetValueOrDefault(name) <= time'
       replace: 'GetValueOrDefault(name) <= 0'
   test: AgentServerTests.An_agent_is_awaited_until_it_has_purged_after_the_erasure_or_is_retired
+
+- name: A core finishes an erasure that it has not hidden
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: ' && erasure.Record.Redacted <= core.Hidden'
+      replace: ''
+  test: AgreedErasureTests.It_can_be_done_before_an_earlier_one_once_each_core_has_hidden_and_finished_it
+
+- name: An erasure waits for the edges of another tenant
+  patches:
+    - file: src/Mis.Core/Erasures/EdgeErasures.cs
+      find: ' && one.Tenant == (onlyTenant ?? one.Tenant)'
+      replace: ''
+  test: EdgeErasureTests.Only_the_response_to_this_core_about_this_erasure_counts

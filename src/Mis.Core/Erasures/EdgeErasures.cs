@@ -31,11 +31,11 @@ internal sealed class EdgeErasures(
 
     /// <summary>Returns which nodes have yet to confirm the erasures up to a redaction, and asks them again; null if none.</summary>
     /// <remarks>Each part of the text begins with the ID of its edge, so that a tenant can be shown its own.</remarks>
-    public string? WaitingFor(long entry, ErasureState state, Instant now, DateTimeOffset time)
+    public string? WaitingFor(long entry, ErasureState state, Instant now, DateTimeOffset time, ushort? onlyTenant = null)
     {
         var unfinished = state.Erasures.Where(one => one.Record.Redacted > state.Done).ToList();
         foreach (var ended in _waits.Keys.Except(unfinished.Select(one => one.Record.Entry)).ToList()) _waits.Remove(ended);
-        var due = unfinished.Where(one => one.Record.Redacted <= entry);
+        var due = unfinished.Where(one => one.Record.Redacted <= entry && one.Tenant == (onlyTenant ?? one.Tenant));
         return due.Select(erasure => Ask(erasure, now, time)).FirstOrDefault(waiting => waiting is not null);
     }
 

@@ -11,11 +11,13 @@ namespace Massif.Mis.Core.Erasures;
 /// <param name="ledger">The core's ledger.</param>
 /// <param name="archives">Its archives.</param>
 /// <param name="beginPurge">Begins a <see cref="JournalPurge"/>, and returns the function that advances it.</param>
-/// <param name="findWaiting">Returns the other nodes that have yet to delete their copies up to a redaction; null if none.</param>
+/// <param name="findWaiting">
+/// Returns the other nodes that have yet to delete their copies up to a redaction, of one tenant or of all; null if none has.
+/// </param>
 /// <param name="reported">That last progress.</param>
 internal sealed class ErasureCleanup(
     CoreLedger ledger, ErasedArchives archives, Func<Func<CancellationToken, Task<string?>>> beginPurge,
-    Func<long, CancellationToken, Task<string?>> findWaiting, CoreErasure reported)
+    Func<long, ushort?, CancellationToken, Task<string?>> findWaiting, CoreErasure reported)
 {
     private QuoteSweep? _sweep;
     private Deletion? _deletion;
@@ -27,6 +29,9 @@ internal sealed class ErasureCleanup(
     /// <summary>Gets the entries of the ledger that it wants erased.</summary>
     public IReadOnlyList<long> Entries { get; private set; } = [];
 
+    /// <summary>Gets the erasures that it has finished ahead of <see cref="Progress"/>, and that the state does not show so.</summary>
+    public IReadOnlyList<long> Finished { get; private set; } = [];
+
     /// <summary>Does the next steps. Returns what it waits for; null if it has nothing left to do.</summary>
     /// <param name="redactions">All redactions. The archives hide their events.</param>
     /// <param name="state">The replicated state, which is not older than they are.</param>
@@ -34,6 +39,7 @@ internal sealed class ErasureCleanup(
     /// <exception cref="IOException">The ledger or an archive cannot be read.</exception>
     public async Task<string?> AdvanceAsync(Redactions redactions, ErasureState state, CancellationToken cancel)
     {
+        Finished = [];
         var done = state.Done; // The others may have finished before this core joined.
         Progress = Progress with { Hidden = Math.Max(Progress.Hidden, done), Deleted = Math.Max(Progress.Deleted, done) };
         if (redactions.Last > Progress.Hidden)
@@ -63,11 +69,27 @@ internal sealed class ErasureCleanup(
         var entries = state.Erasures.Select(one => one.Record.Redacted).Append(Progress.Hidden);
         foreach (var entry in entries.Where(entry => entry > Progress.Deleted && entry <= Progress.Hidden).Distinct().Order().ToList())
         {
-            if (await findWaiting(entry, cancel) is { } nodes) return nodes;
+            if (await findWaiting(entry, null, cancel) is { } nodes) return await ConfirmEachTenantAsync(state, nodes, cancel);
             if (entry <= _deletedHere) Progress = Progress with { Deleted = entry };
         }
 
         return null;
+    }
+
+    /// <summary>Finds the erasures that need not wait for the nodes of another tenant. Returns all nodes that are missing.</summary>
+    private async Task<string> ConfirmEachTenantAsync(ErasureState state, string missing, CancellationToken cancel)
+    {
+        var (waiting, finished) = (missing.Split("; ").ToList(), new List<long>());
+        var open = state.Erasures.Where(one => one.Batches.Count == 0 && !one.IsFinishedBy(Progress.Core))
+            .Where(one => one.Record.Redacted > Progress.Deleted && one.Record.Redacted <= _deletedHere);
+        foreach (var erasure in open.ToList())
+        {
+            if (await findWaiting(erasure.Record.Redacted, erasure.Tenant, cancel) is { } nodes) waiting.AddRange(nodes.Split("; "));
+            else finished.Add(erasure.Record.Entry);
+        }
+
+        Finished = finished;
+        return string.Join("; ", waiting.Distinct());
     }
 
     private async Task<string?> DeleteAsync(CancellationToken cancel)

@@ -44,8 +44,8 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
             own.Redactions.Expect(log.LastRedaction);
         }
 
-        Task<string?> FindWaitingAsync(long entry, CancellationToken cancel) =>
-            model.AskAnyTimeAsync(current => current == host ? FindWaiting(host, entry) : "the epoch has ended", cancel);
+        Task<string?> FindWaitingAsync(long entry, ushort? tenant, CancellationToken cancel) =>
+            model.AskAnyTimeAsync(current => current == host ? FindWaiting(host, entry, tenant) : "the epoch has ended", cancel);
 
         Func<CancellationToken, Task<string?>> BeginPurge()
         {
@@ -63,11 +63,11 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         return all.WithoutOtherTenants([.. own.Select(node => node.Id)]);
     });
 
-    private static string? FindWaiting(CoreHost host, long entry)
+    private static string? FindWaiting(CoreHost host, long entry, ushort? tenant)
     {
         var state = host.State.Get<AgreedErasures>().InEpoch;
-        var edges = host.Replica.EdgeErasures?.WaitingFor(entry, state, host.Now, TimeProvider.System.GetUtcNow());
-        var gateways = host.Replica.Gateways?.WaitingFor(entry);
+        var edges = host.Replica.EdgeErasures?.WaitingFor(entry, state, host.Now, TimeProvider.System.GetUtcNow(), tenant);
+        var gateways = host.Replica.Gateways?.WaitingFor(entry, tenant);
         return edges is null || gateways is null ? edges ?? gateways : $"{gateways}; {edges}";
     }
 }

@@ -78,7 +78,7 @@ internal sealed class ErasureService(
             waiting = await TryAsync(() => cleanup.AdvanceAsync(ledger.ReadRedactions(), State!, cancel));
 
         var progress = cleanup.Progress with { Waiting = CoreErasure.Fit(blocker ?? waiting) };
-        await ReportAsync(reported, progress, cleanup.Entries, cancel);
+        await ReportAsync(reported, progress, cleanup, cancel);
         return pending > 0 || progress.Waiting is not null || progress.Deleted < progress.Hidden;
     }
 
@@ -111,14 +111,15 @@ internal sealed class ErasureService(
         return blocker;
     }
 
-    private async Task ReportAsync(
-        CoreErasure reported, CoreErasure progress, IReadOnlyList<long> entries, CancellationToken cancel)
+    private async Task ReportAsync(CoreErasure reported, CoreErasure progress, ErasureCleanup cleanup, CancellationToken cancel)
     {
-        var hasAdvanced = progress with { Waiting = reported.Waiting } != reported || !entries.SequenceEqual(_postedEntries);
+        var (entries, finished) = (cleanup.Entries, cleanup.Finished is [] ? null : cleanup.Finished);
+        var hasAdvanced = progress with { Waiting = reported.Waiting } != reported || !entries.SequenceEqual(_postedEntries)
+            || finished is not null;
         var isStale = progress != reported || entries.Count > 0;
         if (!isStale) _reported = Now; // What a core waits for is worth a post only once it has lasted.
         if (!hasAdvanced && !(isStale && IsDue(_reported))) return;
-        await PostAsync(new(0, [], progress, entries), cancel);
+        await PostAsync(new(0, [], progress, entries) { Finished = finished }, cancel);
         (_postedEntries, _reported) = (entries, Now);
     }
 

@@ -32,10 +32,11 @@ internal sealed class GatewayErasures(
     public bool ServesGatewaysOfTenants => true;
 
     /// <summary>Names the gateways that have yet to confirm the redactions up to a ledger entry; null if none has.</summary>
-    public string? WaitingFor(long entry)
+    public string? WaitingFor(long entry, ushort? onlyTenant = null)
     {
         if (_unfinished is not { } known || known.Last < entry) return "this core has yet to tell the gateways what is erased";
         var missing = domain.Members.Where(node => node.Role == NodeRole.Gateway)
+            .Where(gateway => domain.OwnerOf(gateway.Index.Value) is var owner && (owner == 0 || owner == (onlyTenant ?? owner)))
             .Where(gateway => FindNext(known, gateway.Index, _confirmed.GetValueOrDefault(gateway.Index))?.Entry <= entry)
             .Select(gateway => $"{gateway.Id} has yet to erase its copies").ToList();
         return missing.Count == 0 ? null : string.Join("; ", missing);

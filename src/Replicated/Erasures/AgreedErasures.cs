@@ -60,8 +60,12 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     public ErasuresResponse Describe(ushort tenant)
     {
         var state = InEpoch;
-        var records = state.Erasures.Where(one => one.Tenant == tenant).Select(one => one.Record);
-        return new([.. records], [.. _domain.Replicas.Select(core => ProgressOf(state, core.Id))], state.Done, state.Version);
+        var own = state.Erasures.Where(one => one.Tenant == tenant).ToList();
+        var cores = _domain.Replicas.Select(core => ProgressOf(state, core.Id)).Select(core => core with
+        {
+            Deleted = own.Where(one => one.IsFinishedBy(core.Core)).Select(one => one.Record.Redacted).Append(core.Deleted).Max(),
+        });
+        return new(own.ConvertAll(one => one.Record), [.. cores], state.Done, state.Version);
     }
 
     /// <summary>Returns what a core has last reported.</summary>
@@ -82,7 +86,8 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         ArgumentNullException.ThrowIfNull(post);
         if (post.IsFromWarden || !IsCore(post.Node.Id))
             return new(RejectionCodes.Forbidden, "only a core can carry out an erasure");
-        if (ErasurePost.Read(post.Body) is not { } read) return Rejection.Invalid("the post is malformed");
+        if (ErasurePost.Read(post.Body) is not { } read || (read.Finished is not null && !_domain.Has(Feature.ErasedCopies)))
+            return Rejection.Invalid("the post is malformed");
         if (read.Progress is not { } progress) return null;
         // Otherwise a core could report later erasures as done before they are decided.
         var isPossible = progress.Core == post.Node.Id && progress.Hidden <= (_ledger.LastRedaction ?? 0)
@@ -96,7 +101,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     {
         ArgumentNullException.ThrowIfNull(post);
         var read = ErasurePost.Read(post.Body)!;
-        if (read.Progress is { } progress) Report(new(progress, [.. read.Entries.Distinct()]));
+        if (read.Progress is { } progress) Report(new(progress, [.. read.Entries.Distinct()]), read.Finished ?? []);
         else Vote(post.Node.Id, read);
     }
 
@@ -104,7 +109,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     internal UnfinishedErasures? FindUnfinished(ushort tenant)
     {
         var state = InEpoch;
-        var records = state.Erasures.Where(one => one.Tenant == tenant).Select(one => one.Record)
+        var records = state.Erasures.Where(one => one.Tenant == tenant && !IsFinishedByAll(one)).Select(one => one.Record)
             .Where(record => record.Pending > 0 || record.Redacted > state.Done).ToList();
         if (records.Count == 0) return null;
         return new(records.ConvertAll(record => record.Entry), records.Sum(record => (long)record.Events - record.Refused));
@@ -179,11 +184,15 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
 
     private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
 
+    private bool IsFinishedByAll(StoredErasure erasure) => _domain.Replicas.All(core => erasure.IsFinishedBy(core.Id));
+
     private ErasureState WithDone(ErasureState state)
     {
         var done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted));
         var erasures = state.Erasures
-            .Select(one => one is { Quotes: not null, Batches.Count: 0 } && one.Record.Redacted <= done ? one with { Quotes = null } : one);
+            .Select(one => one is { Quotes: not null, Batches.Count: 0 } && (one.Record.Redacted <= done || IsFinishedByAll(one))
+                ? one with { Quotes = null }
+                : one);
         return state with { Done = done, Erasures = [.. erasures], Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done)] };
     }
 
@@ -214,7 +223,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         };
     }
 
-    private void Report(ErasureReport report)
+    private void Report(ErasureReport report, IReadOnlyList<long> finished)
     {
         var state = InEpoch;
         var reports = state.Reports.Where(one => one.Progress.Core != report.Progress.Core).Append(report).ToList();
@@ -224,7 +233,13 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         Current = WithDone(state with
         {
             Version = state.Version + 1,
+            Erasures = [.. state.Erasures.Select(one => finished.Contains(one.Record.Entry) ? Finish(one, report.Progress) : one)],
             Reports = reports.ConvertAll(one => one with { Entries = [.. one.Entries.Where(entry => !agreed.Contains(entry))] }),
         });
     }
+
+    private StoredErasure Finish(StoredErasure erasure, CoreErasure core) =>
+        erasure.Batches.Count == 0 && erasure.Record.Redacted <= core.Hidden
+            ? erasure with { FinishedBy = [.. (erasure.FinishedBy ?? []).Where(IsCore).Append(core.Core).Distinct()] }
+            : erasure;
 }

@@ -53,10 +53,13 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
     public const int MaxEntries = 2_048;
 
     private static readonly StateJson Json = Declare(new())
-        .With<ErasurePost>("erasure votes progress entries")
+        .With<ErasurePost>("erasure votes progress entries finished")
         .With<BatchVote>("batch finding line first last traces")
         .With<ErasedTraces>("first last digests")
         .Canonical;
+
+    /// <summary>Gets the erasures that the core has finished while an earlier one of another tenant waits; null for none.</summary>
+    public IReadOnlyList<long>? Finished { get; init; }
 
     /// <summary>Reads a post; null if it is malformed or too large.</summary>
     public static ErasurePost? Read(string body)
@@ -65,7 +68,9 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
         {
             var post = Json.Read<ErasurePost>(Encoding.UTF8.GetBytes(body));
             var isText = post.Progress?.Waiting == CoreErasure.Fit(post.Progress?.Waiting);
-            return isText && post is { Votes.Count: <= AgreedErasures.Window, Entries.Count: <= MaxEntries } ? post : null;
+            var isBounded = post is { Votes.Count: <= AgreedErasures.Window, Entries.Count: <= MaxEntries }
+                && post.Finished is not { Count: > AgreedErasures.MaxListed };
+            return isText && isBounded ? post : null;
         }
         catch (FormatException)
         {

@@ -18,7 +18,7 @@ public sealed record ErasureState(
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
         .With<UnlinkedAlarm>("id redaction has_lost_events")
-        .With<StoredErasure>("record tenant after batches votes quotes")
+        .With<StoredErasure>("record tenant after batches votes quotes finished_by")
         .With<ErasedQuotes>("audit_records alarms")
         .With<ErasedRecord>("entry second")
         .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
@@ -43,6 +43,12 @@ public sealed record StoredErasure(
 {
     /// <summary>Gets what else it erases after its last batch; null for nothing, and once it is done.</summary>
     public ErasedQuotes? Quotes { get; init; }
+
+    /// <summary>Gets the cores that have finished it while an earlier one of another tenant waits; null for none.</summary>
+    public IReadOnlyList<string>? FinishedBy { get; init; }
+
+    /// <summary>Returns whether a core is among <see cref="FinishedBy"/>.</summary>
+    public bool IsFinishedBy(string core) => FinishedBy?.Contains(core) == true;
 }
 
 /// <summary>A vote, without its text.</summary>

@@ -141,6 +141,26 @@ public sealed class AgreedErasureTests
         Assert.Equal((ErasureStage.Done, leaf), (_rig.Status.StageOf(_rig.Last, 1), _rig.Status.Done));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level4, ErasureStage.Verifying)]
+    [InlineData(FeatureLevels.Level5, ErasureStage.Done)]
+    public void It_can_be_done_before_an_earlier_one_once_each_core_has_hidden_and_finished_it(int level, ErasureStage stage)
+    {
+        var rig = new ErasureRig(level);
+        rig.Erase(rig.Logins(2));
+        var leaf = rig.Last.Redacted;
+        foreach (var core in (int[])[1, 2, 3]) rig.Post(core, Finished(core, hidden: leaf));
+        rig.Post(4, Finished(4, hidden: 0));
+        rig.Post(4, Finished(4, hidden: leaf) with { Finished = [] });
+        Assert.NotEqual(ErasureStage.Done, rig.Status.StageOf(rig.Last, 1));
+
+        rig.Post(4, Finished(4, hidden: leaf));
+        rig.Restart();
+        Assert.Equal((stage, 0), (rig.Status.StageOf(rig.Last, 1), rig.Status.Done));
+
+        ErasurePost Finished(int core, long hidden) => new(0, [], new($"core{core}", hidden), []) { Finished = [rig.Last.Entry] };
+    }
+
     [Fact]
     public void An_entry_that_quotes_the_events_is_erased_when_two_cores_name_it()
     {

@@ -2,7 +2,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Erasures;
 using Massif.Reb.Protocol;
-using Massif.Replicated.Erasures;
 
 namespace Massif.Mis.Core.Tests.Erasures;
 
@@ -29,6 +28,7 @@ public sealed class EdgeErasureTests : IDisposable
     public void Only_the_response_to_this_core_about_this_erasure_counts()
     {
         Assert.Null(WaitingFor(Redaction - 1));
+        Assert.Null(WaitingFor(Redaction, onlyTenant: 1));
         Assert.StartsWith("edge1 does not respond", WaitingFor(Redaction), StringComparison.Ordinal);
         _edges.OnResponse(Edge, Purged with { Core = 1 });
         _edges.OnResponse(Edge, Purged with { Entry = Entry - 1 });
@@ -64,6 +64,7 @@ public sealed class EdgeErasureTests : IDisposable
         Assert.DoesNotContain("respond", all.WithoutOtherTenants(["beta1"]).Cores[0].Waiting, StringComparison.Ordinal);
     }
 
-    private string? WaitingFor(long entry) => _edges.WaitingFor(
-        entry, new(1, 1, Done: 0, [new(Record, Tenant: 0, After: 0, [], [])], []), default(Instant), Record.Time.AddMinutes(1));
+    private string? WaitingFor(long entry, ushort? onlyTenant = null) => _edges.WaitingFor(
+        entry, new(1, 1, Done: 0, [new(Record, Tenant: 0, After: 0, [], [])], []), default(Instant), Record.Time.AddMinutes(1),
+        onlyTenant);
 }

@@ -46,6 +46,7 @@ public sealed class GatewayErasureTests
     {
         var core = Start(owner: "acme");
         Assert.Equal((null, Waiting), (core.WaitingFor(10), core.WaitingFor(20)));
+        Assert.Equal((null, Waiting), (core.WaitingFor(20, onlyTenant: 0), core.WaitingFor(20, onlyTenant: 1)));
         Assert.Equal(20, Ask(core, after: 0, erased: 0)!.Entry);
     }
 
