@@ -297,7 +297,7 @@ public enum Feature
     /// <summary>The cores keep the periods that agreed time has skipped, so that a new core expires nothing early.</summary>
     TimeGaps,
 
-    /// <summary>An erasure also takes the erased names out of alarms and audit records, which belong to the tenant that they concern.</summary>
+    /// <summary>An erasure also removes names from alarms and audit records, which belong to the tenant that they concern.</summary>
     ErasedNames,
 
     /// <summary>An erasure is done only when the edges, agents and gateways have deleted their copies too.</summary>

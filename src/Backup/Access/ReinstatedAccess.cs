@@ -1,6 +1,5 @@
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Provisioning;
 using Massif.Replicated;
 using Massif.Replicated.Fleet;
 using Massif.Replicated.Tokens;

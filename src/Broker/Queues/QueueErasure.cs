@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
