@@ -55,6 +55,10 @@ public sealed partial class DomainTests
         await RecordedDomain.SucceedAsync("people", "set", "carol", "analyst", "--domain", "dom");
         await SignInAsync(domain);
         Assert.Equal(sent.Order(StringComparer.Ordinal), Written().Order(StringComparer.Ordinal));
+
+        foreach (var node in Directory.GetDirectories("dom/nodes").Append("dom/partners/edge1").Append("dom/clients/console1"))
+            StoreList.AssertDeclared(Path.GetFileName(node)[..^1], $"{node}/data");
+        StoreList.AssertDeclared("agent", "agent/data");
     }
 
     [Theory]
