@@ -20,7 +20,7 @@ internal static class Habits
         "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "domain history", "user", "token", "intel", "table",
         "asset", "scan", "exposure", "process", "dashboard", "report", "rules", "ledger status", "ledger prove",
         "ledger policy", "evidence ls", "evidence show", "evidence export", "evidence backup", "evidence release",
-        "evidence limits",
+        "evidence limits", "ledger ls", "ledger erase",
     ];
 
     // It edits the files of a node.

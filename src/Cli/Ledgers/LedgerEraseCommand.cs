@@ -34,7 +34,9 @@ internal static class LedgerEraseCommand
         });
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
-            if (ledger.Ledger.IsOfTenant && parse.GetValue(ids) is null or [])
+            if (ledger.Ledger.IsOfTenant && parse.GetValue(ids) is [_, ..])
+                throw Failure.NotDone("Within a tenant, this erases only audit records, with --entry. For events, use: massif erase");
+            if (ledger.Ledger.IsOfTenant)
                 return await TenantAudit.EraseAsync(parse, ledger.Session, parse.GetValue(entries)!, parse.GetValue(yes), cancel);
             var byTenant = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
             var indexes = byTenant.SelectMany(own => own).Order().ToList();

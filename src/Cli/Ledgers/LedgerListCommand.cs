@@ -49,7 +49,8 @@ internal static class LedgerListCommand
 
         async Task<int> ListInTenantAsync(ParseResult parse, LedgerSession ledger, CancellationToken cancel)
         {
-            if (parse.GetValue(kind) != LeafKind.Audit) throw Failure.NotDone("The key of a tenant can list only --kind audit.");
+            if (parse.GetValue(kind) != LeafKind.Audit)
+                throw Failure.NotDone("A tenant has only --kind audit. The rest needs a key of the provider, and no tenant.");
             foreach (var entry in await TenantAudit.ListAsync(ledger.Session, cancel))
             {
                 if (entry.Index < parse.GetValue(from) || entry.Leaf.When < parse.GetValue(audit.Since)) continue;
