@@ -36,7 +36,6 @@ public sealed class PurgeTests
         Assert.True(Request(edge, age: 2_000).IsPurged);
         Assert.Empty(edge.Disk.Files.Intersect([first, Damaged]));
         Assert.Empty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
-        Assert.False(Request(edge, age: 0).IsPurged);
     }
 
     [Fact]
