@@ -191,8 +191,9 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
         const string Untested =
-            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, backup, links, members, diversity, " +
-            "custody, outages, renewals, blocking, geoip, collectors, fleet, evidence, signing, reports, events, order, outputs\n";
+            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, backup, restore, links, members, " +
+            "diversity, custody, outages, renewals, blocking, geoip, collectors, fleet, evidence, signing, reports, events, order, " +
+            "outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }
