@@ -97,3 +97,10 @@
       find: 'Feature.Accounts'
       replace: 'Feature.Audit'
   test: RequestHistoryTests.Level_4_keeps_its_entries
+
+- name: A requested context is recorded as started
+  patches:
+    - file: src/Replicated/Policies/ContextsHandler.cs
+      find: '"context.requested"'
+      replace: '"context.started"'
+  test: PolicyTests.The_history_shows_the_context_of_an_analyst_as_requested_with_the_ID_of_its_command

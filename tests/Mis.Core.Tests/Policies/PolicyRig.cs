@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Core.Tests.Evidence.Agreed;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -161,7 +162,7 @@ internal sealed class PolicyRig
         {
             Approvals = approvals ?? ApprovalRules.None,
             Operators =
-                [new("ann", OperatorRole.Admin, null!), new("bob", OperatorRole.Admin, null!), new("gus", OperatorRole.Analyst, null!)],
+                [EvidenceRig.NewAdministrator("ann"), EvidenceRig.NewAdministrator("bob"), new("gus", OperatorRole.Analyst, null!)],
         };
     }
 

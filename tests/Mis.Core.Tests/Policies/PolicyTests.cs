@@ -33,6 +33,17 @@ public sealed class PolicyTests
     }
 
     [Fact]
+    public void The_history_shows_the_context_of_an_analyst_as_requested_with_the_ID_of_its_command()
+    {
+        _rig = new(FeatureLevels.Level5);
+        Apply(Taken);
+        Assert.Null(_rig.Switch(new("a", true, Web), "gus"));
+        AssertHistory("context.requested", ("context", "a"));
+        AssertHistory("flow.restricted", ("awaiting", _rig.Context.Commands[0].Id));
+        Assert.DoesNotContain(_rig.History, change => change.Code == "context.started");
+    }
+
+    [Fact]
     public void Closing_the_last_alarm_ends_the_context_and_closed_or_excepted_alarms_start_none()
     {
         Apply(Taken);
