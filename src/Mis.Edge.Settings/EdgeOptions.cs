@@ -99,18 +99,10 @@ public sealed record EdgeOptions(
             Pipeline = PipelineSteps.Read(section),
             Commands = CommandOptions.Read(section.Map("commands", required: false), EnforcerKinds.All),
         };
-        RefuseBypass(section, options.Pipeline, options.Inputs);
+        InputOptions.RefuseBypass(section, options.Pipeline, options.Inputs);
         options = options with { Fleet = CentralLimits.Read(section, options.Inputs, options.Pipeline) };
         section.End();
         return options;
-    }
-
-    /// <summary>Reports the inputs whose events would bypass an <c>anonymise</c> step without saying so.</summary>
-    internal static void RefuseBypass(YamlMap section, IEnumerable<StepOptions> steps, IEnumerable<InputOptions> inputs)
-    {
-        if (!steps.Any(step => step.Kind == PipelineSteps.Anonymise)) return;
-        foreach (var error in inputs.Select(input => input.AnonymiseError).OfType<string>())
-            section.Error("pipeline", $"anonymise {error}");
     }
 
     private static ParserSet? ReadParsers(YamlMap section)

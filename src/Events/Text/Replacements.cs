@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Numerics;
 using System.Text;
 
 namespace Massif.Events;
@@ -34,22 +33,12 @@ public sealed class Replacements
     /// <summary>Gets the bytes of the longest value.</summary>
     internal int LongestBytes => _entries.Select(entry => entry.Text.Length).DefaultIfEmpty().Max();
 
-    /// <summary>Returns whether an event has anything to replace.</summary>
-    public bool ApplyTo(in EventView view)
+    /// <summary>Returns whether <see cref="OtherAddresses"/> changes a text.</summary>
+    public bool HasOtherAddress(ReadOnlySpan<byte> text)
     {
-        if (_entries.Count > 0) return true;
         if (OtherAddresses is null) return false;
         var places = new List<ReplacedPlace>();
-        AddOtherAddresses(view.Raw, places);
-        for (var rest = view.Mask & ~(EventFormat.NumberFields | EventFormat.LastFields); rest != 0; rest &= rest - 1)
-        {
-            var field = (EventField)BitOperations.TrailingZeroCount(rest);
-            if (FieldNames.KindOf(field) != FieldKind.Text || Excepted.Has(field) || view.Raw.Overlaps(view.Text(field))) continue;
-            AddOtherAddresses(view.Text(field), places);
-        }
-
-        for (var label = view.Attributes; places.Count == 0 && label.MoveNext();)
-            if (!label.IsNumber && !Excepted.Has(label.Name)) AddOtherAddresses(label.Value, places);
+        AddOtherAddresses(text, places);
         return places.Count > 0;
     }
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Events;
+using Massif.Get.Parsers;
 
 namespace Massif.Get.Framing;
 

@@ -1,6 +1,5 @@
 using System.Text.Unicode;
 using Massif.Events;
-using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Parsers.Syslog;
 using Massif.Get.Records;

@@ -30,7 +30,7 @@ internal sealed class ReadTexts(IReadOnlyCollection<FollowedFile> files, Func<st
         if (IsPlain(file)) Add(new ReadText(file.Position, WasCompressed: false));
     }
 
-    /// <summary>Remembers the text of a rotated log. Other compressed files can come by the thousand, and would displace the logs.</summary>
+    /// <summary>Remembers the text of a rotated log. Other compressed files come by the thousand, and would displace it.</summary>
     public void AddCompressed(FollowedFile archive, FilePosition end)
     {
         if (ArchiveNames.LogOf(archive.Path) != ArchiveNames.PlainOf(archive.Path)) Add(new ReadText(end, WasCompressed: true));

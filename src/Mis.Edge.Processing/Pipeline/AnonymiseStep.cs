@@ -42,6 +42,9 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
 
     private static readonly EventField[] Parties = [EventField.SourceAddress, EventField.DestinationAddress];
 
+    private static readonly EventField[] TextFields =
+        [.. FieldNames.All.Where(one => one < EventField.Channel && FieldNames.KindOf(one) == FieldKind.Text)];
+
     private readonly List<IpAddress> _kept = []; // Of the fields of the current event that are not named.
 
     private readonly bool _namesOnlyAddresses = named.Fields.All(one => FieldNames.KindOf(one) == FieldKind.Address)
@@ -113,7 +116,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             HideCopiesOf(one, draft, view);
         }
 
-        if (!_replacements.ApplyTo(view)) return StepResult.Passed;
+        if (!_hasValues && !HasOtherAddress(view)) return StepResult.Passed;
         draft.Replace(_replacements);
         // A text in which only addresses were found can still have the names that no parser has extracted.
         if (_hasValues || _namesOnlyAddresses) draft.Flags |= EventFlags.Anonymised;
@@ -171,6 +174,21 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             ? address => IsOfNobody(address) || _kept.Contains(address) ? address : ReplacementOf(address)
             : null,
     };
+
+    private bool HasOtherAddress(in EventView view)
+    {
+        if (_replacements.OtherAddresses is null) return false;
+        if (_replacements.HasOtherAddress(view.Raw)) return true;
+        foreach (var one in TextFields)
+        {
+            if (!view.Has(one) || _replacements.Excepted.Has(one) || view.Raw.Overlaps(view.Text(one))) continue;
+            if (_replacements.HasOtherAddress(view.Text(one))) return true;
+        }
+
+        for (var label = view.Attributes; label.MoveNext();)
+            if (!label.IsNumber && !_replacements.Excepted.Has(label.Name) && _replacements.HasOtherAddress(label.Value)) return true;
+        return false;
+    }
 
     private void KeepOtherAddresses(in EventView view)
     {

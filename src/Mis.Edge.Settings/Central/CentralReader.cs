@@ -51,7 +51,7 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
         foreach (var step in root.Maps("pipeline", 0, PipelineSteps.StepsMax))
             Allow(step, "if drop keep sample limit aggregate anonymise" + (isEdge ? " tag label" : ""));
         var steps = errors.None ? PipelineSteps.Read(root, limits?.Steps ?? [], KeyFor) : [];
-        EdgeOptions.RefuseBypass(root, steps, limits?.Inputs ?? []);
+        InputOptions.RefuseBypass(root, steps, limits?.Inputs ?? []);
         var document = new CentralDocument(
             root.Map("inputs", required: false) is { } inputs ? ReadInputs(inputs) : [],
             root.Map("parsers", required: false) is { } parsers ? ReadParsers(parsers, text.Split('\n')) : [],

@@ -2,6 +2,7 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Framing;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Settings;
@@ -40,11 +41,6 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets whether its settings accept that this is not anonymized.</summary>
     internal bool IsExempt { get; init; }
 
-    /// <summary>Gets why it cannot be combined with an <c>anonymise</c> step; null if it can.</summary>
-    internal string? AnonymiseError => Unchangeable is { } what && !IsExempt
-        ? $"cannot change the {what} of the input {Name}. Move that input to another edge, or exempt them with anonymise: false in it"
-        : null;
-
     /// <summary>Gets how messages reach the edge.</summary>
     public virtual EventTransport Transport => EventTransport.None;
 
@@ -53,6 +49,17 @@ public abstract record InputOptions(string Name)
 
     /// <summary>Creates the framing of a new connection; called only for inputs with connections.</summary>
     public virtual IMessageFraming NewFraming() => throw new InvariantViolationException($"The input {Name} has no connections.");
+
+    /// <summary>Reports the inputs whose events would bypass an <c>anonymise</c> step without saying so.</summary>
+    internal static void RefuseBypass(YamlMap section, IEnumerable<StepOptions> steps, IEnumerable<InputOptions> inputs)
+    {
+        if (!steps.Any(step => step.Kind == PipelineSteps.Anonymise)) return;
+        foreach (var input in inputs.Where(one => one is { Unchangeable: not null, IsExempt: false }))
+        {
+            section.Error("pipeline", $"anonymise cannot change the {input.Unchangeable} of the input {input.Name}. "
+                + "Move that input to another edge, or exempt it with anonymise: false");
+        }
+    }
 
     /// <summary>Returns whether it reads a file, or has read it before its rotation.</summary>
     internal virtual bool ReadsFile(string path) => false;

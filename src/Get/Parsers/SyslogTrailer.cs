@@ -1,4 +1,4 @@
-namespace Massif.Get.Framing;
+namespace Massif.Get.Parsers;
 
 /// <summary>The delimiters at the end of a message (RFC 6587 section 3.4.2: LF, CR LF, NUL).</summary>
 internal static class SyslogTrailer
