@@ -59,8 +59,14 @@ internal sealed partial class ArchiveOpener(
         }
     }
 
-    // What the ledger has erased may not be on the disk yet.
-    private static void KeepHidden(EventArchive frozen, EventArchive successor) => successor.Erasures.Set(frozen.Erasures.Current);
+    // The disk may lack the newest erasures. Nor does it show the positions without events after the last block, which the feed may
+    // have dropped.
+    private static void CarryOver(EventArchive frozen, EventArchive successor)
+    {
+        successor.Erasures.Set(frozen.Erasures.Current);
+        var hasSameBlocks = successor.View.Mark.LastStored == frozen.View.Mark.LastStored;
+        if (hasSameBlocks && successor.Next <= frozen.Range.Last) successor.Commit(frozen.Range.Last + 1);
+    }
 
     private List<TenantArchive> OpenAll(Dictionary<ushort, EventArchive> before, CancellationToken cancel)
     {
@@ -87,7 +93,7 @@ internal sealed partial class ArchiveOpener(
         {
             if (before.TryGetValue(tenant.Number, out var archive) && !archive.IsFrozen) return Connect(tenant, archive);
             var own = OpenOne(tenant, reached, cancel);
-            if (archive is not null) KeepHidden(archive, own.Archive);
+            if (archive is not null) CarryOver(archive, own.Archive);
             return own;
         }
     }

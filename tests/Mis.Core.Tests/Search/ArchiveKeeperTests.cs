@@ -86,6 +86,34 @@ public sealed class ArchiveKeeperTests
     }
 
     [Fact]
+    public async Task An_archive_that_is_opened_again_continues_after_the_positions_without_events()
+    {
+        var (directory, replica) = (Scratch.CreateDirectory("massif-epochs-").FullName, new FakeReplica("core1"));
+        using (var shared = new OpenArchive())
+        {
+            replica.Deliver(1, FakeReplica.Logins(0, 2));
+            var first = await RunAsync(days: 36_500, until: 2);
+            first.Commit(100);
+            var second = await RunAsync(days: 36_000, until: 0);
+            Assert.Equal((true, 1UL, 99UL, 2L), (first.IsFrozen, second.Range.First, second.Range.Last, second.Range.Events));
+
+            async Task<Archive.EventArchive> RunAsync(int days, ulong until)
+            {
+                using var end = new CancellationTokenSource();
+                var keeper = new ArchiveKeeper(replica, new(directory, days, long.MaxValue), TimeProvider.System, NullLogger.Instance)
+                {
+                    Shared = shared,
+                    OnProgress = (next, _, _) => next >= until ? end.CancelAsync() : Task.CompletedTask,
+                };
+                await keeper.RunAsync(end.Token).WaitAsync(Wait.Hang);
+                return keeper.Archive!;
+            }
+        }
+
+        Directory.Delete(directory, recursive: true);
+    }
+
+    [Fact]
     public async Task After_a_repair_the_blocks_are_suspect_and_the_positions_after_them_are_read_again()
     {
         var replica = new FakeReplica("core1").Deliver(1, FakeReplica.Logins(0, 1));
