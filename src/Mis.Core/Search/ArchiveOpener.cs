@@ -23,6 +23,7 @@ internal sealed partial class ArchiveOpener(
     private readonly List<EventArchive> _opened = [];
     private (uint Epoch, ulong Position)? _restart;
     private ArchiveProgress? _progress;
+    private ArchiveTail? _tail;
     private ExceptionDispatchInfo? _failure;
     private ColdOptions? _store; // That of the default archive. All are closed together, so the others can use it.
 
@@ -49,7 +50,7 @@ internal sealed partial class ArchiveOpener(
             var archives = OpenAll(open.All.ToDictionary(own => own.Tenant.Number, own => own.Archive), cancel);
             open.Publish(archives, time);
             _failure?.Throw();
-            var writer = new ArchiveWriter(archives, open.Group, _progress);
+            var writer = new ArchiveWriter(archives, open.Group, _progress) { Tail = _tail };
             writer.Save();
             return writer;
         }
@@ -71,6 +72,7 @@ internal sealed partial class ArchiveOpener(
     private List<TenantArchive> OpenAll(Dictionary<ushort, EventArchive> before, CancellationToken cancel)
     {
         if (tenants.Count > 0) _progress = new(settings.Directory, FindRestart(cancel));
+        else _tail = new(settings.Directory, FindRestart(cancel).Epoch);
         List<TenantArchive> archives = [Take(DomainTenant.Default, _progress?.Next ?? 1)];
         if (_progress is not { } progress) return archives;
         _store = archives[0].Archive.Options.Cold;
@@ -129,6 +131,7 @@ internal sealed partial class ArchiveOpener(
         var (first, end) = (archive.Next, options.Mark.Unwritten);
         if (first < end && own.Skip(new(first, end - 1, null, time.GetUtcNow()))) LogLost(log, first, end - 1);
         if (archive.Next < reached) archive.Commit(reached);
+        _tail?.Resume(archive);
         return own;
     }
 

@@ -16,6 +16,9 @@ internal sealed class ArchiveWriter(IReadOnlyList<TenantArchive> archives, Archi
 
     public IReadOnlyList<TenantArchive> Archives => archives;
 
+    /// <summary>Gets what records the commits without tenants; null with them.</summary>
+    public ArchiveTail? Tail { get; init; }
+
     public TenantArchive Default => archives[0];
 
     /// <summary>Gets the first position that an archive needs.</summary>
@@ -52,6 +55,7 @@ internal sealed class ArchiveWriter(IReadOnlyList<TenantArchive> archives, Archi
     {
         group?.Sync();
         progress?.Save(archives);
+        Tail?.Save(Default.Archive);
     }
 
     /// <summary>Skips positions that the core lacks, in every archive. Returns whether one of them did not know that yet.</summary>
