@@ -51,6 +51,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         Assert.Contains(FindName("core1"), place => place.Contains("journal", StringComparison.Ordinal));
         Assert.Contains("archive", FindName("core1"));
 
+        await It.InAcmeAsync("search", Subject); // Its audit records have the name.
         Assert.Contains("Events erased: 8.", await It.InAcmeAsync("erase", Subject, "--reason", "Request 14", "--yes"));
         await It.AwaitAsync("hidden +done +done +done +verifying", "erase", "status", "--tenant", "acme");
         await It.StartHereAsync("core4");
@@ -90,7 +91,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         var id = JsonElement.Parse(scheduled).GetProperty("id").GetString()!;
         await It.InAcmeAsync("incident", "comment", id, "--text", "Looking");
         await It.InAcmeAsync("incident", "close", id, "--yes");
-        Assert.Contains(Subject, await It.InAcmeAsync("search", Subject, "--count-by", "user.name"), StringComparison.Ordinal);
+        Assert.Contains(Subject, await It.InAcmeAsync("search", "Failed", "--count-by", "user.name"), StringComparison.Ordinal);
         return id;
     }
 
