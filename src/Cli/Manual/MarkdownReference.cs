@@ -17,9 +17,10 @@ internal sealed partial class MarkdownReference(TextWriter output)
     {
         output.WriteLine("# Command-line reference");
         Block(["<!-- Generated from the help text in src/Cli. To update: ./massif help --markdown > docs/reference/cli.md -->"]);
-        Body(root, "##");
+        Body(root, "##", commonStatus: []);
         Block(["## Conventions"]);
         foreach (var paragraph in Conventions.Paragraphs) Prose(paragraph);
+        Prose("A command lists only the exit statuses whose meaning differs from the table above.");
         Table(
             "Common option",
             [
@@ -31,7 +32,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
         foreach (var page in root.Groups.SelectMany(group => group.Pages).SelectMany(command => command.Tree))
         {
             Block([$"{(page.Path.Split(' ').Length == 2 ? "##" : "###")} {page.Path}"]);
-            Body(page, null);
+            Body(page, null, root.ExitStatus);
         }
     }
 
@@ -48,7 +49,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Markup();
 
-    private void Body(CommandPage page, string? groupHeading)
+    private void Body(CommandPage page, string? groupHeading, IEnumerable<(string Label, string Text)> commonStatus)
     {
         foreach (var paragraph in page.Paragraphs)
         {
@@ -76,7 +77,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
         Table("Argument", page.Arguments.Select(argument => ($"`{argument.Label}`", argument.Text)));
         Table("Option", options.Select(option => ($"`{option.Label}`", option.Text)));
         Table("Environment variable", page.Variables.Select(variable => ($"`{variable.Label}`", variable.Text)));
-        Table("Exit status", page.ExitStatus);
+        Table("Exit status", page.ExitStatus.Except(commonStatus));
         var examples = page.Examples.SelectMany(example =>
             TextWrap.Command(example.Line, Width).Prepend($"# {example.Remark}").Skip(example.Remark.Length > 0 ? 0 : 1)).ToList();
         if (examples.Count > 0) Block(["```sh", .. examples, "```"]);
