@@ -28,8 +28,15 @@ public sealed class Redactions
     // By tenant, the highest position whose redactions were left out as obsolete.
     private ImmutableDictionary<string, ulong> Forgotten { get; init; } = ImmutableDictionary<string, ulong>.Empty;
 
+    // A redaction without events for each leaf without lines. Its position is that of the leaf, so it becomes obsolete like others.
+    private ImmutableList<Redaction> EmptyLeaves { get; init; } = [];
+
     /// <summary>Gets the redactions, in no particular order.</summary>
     public IEnumerable<Redaction> All => _byPosition.Values.SelectMany(alike => alike);
+
+    /// <summary>Gets the index, the tenant and the position of each leaf, including those that erase no events.</summary>
+    public IEnumerable<(long Index, int Tenant, ulong AgreedAt)> Leaves =>
+        All.Concat(EmptyLeaves).DistinctBy(one => one.Leaf).Select(one => (one.Leaf, one.Tenant, one.AgreedAt));
 
     /// <summary>Reads all redactions of a ledger. It scans the leaves backward to the newest one.</summary>
     /// <exception cref="LedgerGapException">A tile or a body is not available.</exception>
@@ -66,7 +73,8 @@ public sealed class Redactions
         foreach (var index in newer)
         {
             if (await reader.ReadAsync(index, cancel) is not { Body: { } body } entry) throw Missing(index);
-            all = all.With(new RedactLeaf(index, entry.Leaf).Read(body.Data.Span), isObsolete, leaf: index);
+            var leaf = new RedactLeaf(index, entry.Leaf);
+            all = body.Data.IsEmpty ? all.WithEmpty(leaf) : all.With(leaf.Read(body.Data.Span), isObsolete);
         }
 
         return all;
@@ -86,12 +94,13 @@ public sealed class Redactions
     /// <summary>Returns these redactions without the obsolete ones; the same instance if there are none.</summary>
     public Redactions Without(Func<Redaction, bool> isObsolete)
     {
-        if (!All.Any(isObsolete)) return this;
+        if (!All.Concat(EmptyLeaves).Any(isObsolete)) return this;
         var bare = new Redactions(Empty._byPosition, Empty._positions)
         {
             Last = Last,
             AgreedAt = AgreedAt,
             Forgotten = Forgotten,
+            EmptyLeaves = EmptyLeaves.RemoveAll(one => isObsolete(one)),
         };
         return bare.With(All, isObsolete);
     }
@@ -142,11 +151,23 @@ public sealed class Redactions
         return item;
     }
 
-    // The leaf of an erasure without events has no lines.
-    private Redactions With(IEnumerable<Redaction> later, Func<Redaction, bool> isObsolete, long? leaf = null)
+    // The leaf of an erasure without events has no lines, but alarms before it can have lost their values.
+    private Redactions WithEmpty(RedactLeaf leaf)
+    {
+        var position = leaf.Leaf.Position;
+        return new(_byPosition, _positions)
+        {
+            Last = leaf.Index,
+            AgreedAt = AgreedAt.SetItem(leaf.Tenant, Math.Max(AgreedAt.GetValueOrDefault(leaf.Tenant), position)),
+            Forgotten = Forgotten,
+            EmptyLeaves = EmptyLeaves.Add(new(position, "", []) { Tenant = leaf.Tenant, AgreedAt = position, Leaf = leaf.Index }),
+        };
+    }
+
+    private Redactions With(IEnumerable<Redaction> later, Func<Redaction, bool> isObsolete)
     {
         var (byPosition, positions) = (_byPosition.ToBuilder(), _positions.ToBuilder());
-        var (last, agreedAt, forgotten) = (leaf ?? Last, AgreedAt, Forgotten);
+        var (last, agreedAt, forgotten) = (Last, AgreedAt, Forgotten);
         foreach (var one in later)
         {
             last = Math.Max(last ?? 0, one.Leaf);
@@ -162,6 +183,12 @@ public sealed class Redactions
             if (one.Batch is { } batch) positions[batch.Batch] = one.Position;
         }
 
-        return new(byPosition.ToImmutable(), positions.ToImmutable()) { Last = last, AgreedAt = agreedAt, Forgotten = forgotten };
+        return new(byPosition.ToImmutable(), positions.ToImmutable())
+        {
+            Last = last,
+            AgreedAt = agreedAt,
+            Forgotten = forgotten,
+            EmptyLeaves = EmptyLeaves,
+        };
     }
 }

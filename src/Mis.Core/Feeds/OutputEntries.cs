@@ -104,7 +104,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
     {
         var unlinked = ReadUnlinked();
         if (_alarms is { } known && known.Of == unlinked && known.By == erased) return known.Losses;
-        var leaves = erased.All.DistinctBy(one => one.Leaf).ToDictionary(one => one.Leaf);
+        var leaves = erased.Leaves.ToDictionary(leaf => leaf.Index);
         var losses = unlinked.Where(one => leaves.ContainsKey(one.Redaction)).ToLookup(
             one => (leaves[one.Redaction].Tenant, one.Id), one => (leaves[one.Redaction].AgreedAt, one.HasLostEvents));
         _alarms = (unlinked, erased, losses);

@@ -178,6 +178,20 @@ public sealed class ErasedQuoteTests
     }
 
     [Fact]
+    public async Task An_output_gets_no_value_of_an_alarm_that_an_erasure_without_events_names()
+    {
+        _rig = new(FeatureLevels.Level5, ByUser);
+        Failures("ann", "ann", "bob", "bob");
+        var before = _rig.Alarms;
+        var named = before.First(alarm => alarm.Key is [{ Value: "ann" }]);
+        Assert.Null(_rig.Order(DecisionKind.Erasure, new EventErasure("asked", []) { Quotes = new([], [$"{named.Id}"]) }.ToText()));
+
+        var redactions = await Redactions.ReadAllAsync(_rig.OpenLedger(), default);
+        Assert.Equal(["bob"], KeysOf(ThroughOutput(before, redactions)));
+        Assert.Empty(redactions.Without(_ => true).Leaves);
+    }
+
+    [Fact]
     public void An_archive_that_is_not_open_delays_only_the_searches_of_its_tenant()
     {
         _rig.Erase(_rig.Logins(1));
