@@ -41,3 +41,38 @@
       find: ' && one.Tenant == (onlyTenant ?? one.Tenant)'
       replace: ''
   test: EdgeErasureTests.Only_the_response_to_this_core_about_this_erasure_counts
+
+- name: A core reports the deletion of its own copies in advance
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: ' && (read.DeletedHere ?? 0) <= progress.Hidden'
+      replace: ''
+  test: WaitingErasureTests.A_core_reports_the_deletion_of_its_own_copies_once_it_has_hidden_them
+
+- name: The alarms of an erasure that is done keep their room
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: ' && !finished.Contains(one.Erasure)'
+      replace: ''
+  test: WaitingErasureTests.No_changed_alarm_is_left_out_and_a_tenant_has_room_again_when_its_erasure_is_done
+
+- name: A tenant lists any number of changed alarms
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'own.Contains(one.Erasure)) < MaxUnlinked;'
+      replace: 'own.Contains(one.Erasure)) < MaxUnlinkedInAll;'
+  test: WaitingErasureTests.No_changed_alarm_is_left_out_and_a_tenant_has_room_again_when_its_erasure_is_done
+
+- name: A full list drops an erasure that is not done
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'AwaitsCopies ? IsDone('
+      replace: '!AwaitsCopies ? IsDone('
+  test: WaitingErasureTests.A_full_list_drops_only_an_erasure_that_is_done_and_each_tenant_has_its_share
+
+- name: One tenant fills the list of erasures
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'own.Count < MaxUnfinishedPerTenant'
+      replace: 'own.Count < MaxListed'
+  test: WaitingErasureTests.A_full_list_drops_only_an_erasure_that_is_done_and_each_tenant_has_its_share

@@ -317,8 +317,8 @@
 - name: 'A hold omits an erasure that is only hidden'
   patches:
     - file: src/Replicated/Erasures/AgreedErasures.cs
-      find: ' || record.Redacted > state.Done'
-      replace: ''
+      find: 'one.Tenant == tenant && !IsDone(state, one)'
+      replace: 'one.Tenant == tenant && one.Batches.Count > 0'
   test: HeldErasureTests.A_hold_names_the_erasures_that_are_under_way_and_no_finished_one
 
 - name: 'What expired after a hold is a loss'

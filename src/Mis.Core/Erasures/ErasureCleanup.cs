@@ -15,16 +15,19 @@ namespace Massif.Mis.Core.Erasures;
 /// Returns the other nodes that have yet to delete their copies up to a redaction, of one tenant or of all; null if none has.
 /// </param>
 /// <param name="reported">That last progress.</param>
+/// <param name="deletedHere">The last reported <see cref="DeletedHere"/>.</param>
 internal sealed class ErasureCleanup(
     CoreLedger ledger, ErasedArchives archives, Func<Func<CancellationToken, Task<string?>>> beginPurge,
-    Func<long, ushort?, CancellationToken, Task<string?>> findWaiting, CoreErasure reported)
+    Func<long, ushort?, CancellationToken, Task<string?>> findWaiting, CoreErasure reported, long deletedHere)
 {
     private QuoteSweep? _sweep;
     private Deletion? _deletion;
-    private long _deletedHere; // The core's own copies do not wait for other nodes. Its progress does.
 
     /// <summary>Gets how far it is.</summary>
     public CoreErasure Progress { get; private set; } = reported with { Waiting = null };
+
+    /// <summary>Gets the redaction up to which the core has deleted its own copies. Only its progress waits for other nodes.</summary>
+    public long DeletedHere { get; private set; } = deletedHere;
 
     /// <summary>Gets the entries of the ledger that it wants erased.</summary>
     public IReadOnlyList<long> Entries { get; private set; } = [];
@@ -51,16 +54,12 @@ internal sealed class ErasureCleanup(
             _sweep = null;
         }
 
-        if (Progress.Hidden > Progress.Deleted)
-        {
-            var own = Progress.Hidden > _deletedHere ? await DeleteAsync(cancel) : null;
-            var others = await ConfirmAsync(state, cancel);
-            return own ?? others;
-        }
-
-        if (Progress.LockedUntil < TimeProvider.System.GetUtcNow() && archives.FindRemains() is [])
+        var isDeleting = Progress.Hidden > Math.Max(DeletedHere, Progress.Deleted);
+        if (!isDeleting && Progress.LockedUntil < TimeProvider.System.GetUtcNow() && archives.FindRemains() is [])
             Progress = Progress with { LockedUntil = null };
-        return null;
+        var own = isDeleting ? await DeleteAsync(cancel) : null;
+        var others = await ConfirmAsync(state, cancel);
+        return own ?? others;
     }
 
     /// <summary>Reports each erasure as deleted once the other nodes have confirmed it, even if a later one waits for more.</summary>
@@ -70,7 +69,7 @@ internal sealed class ErasureCleanup(
         foreach (var entry in entries.Where(entry => entry > Progress.Deleted && entry <= Progress.Hidden).Distinct().Order().ToList())
         {
             if (await findWaiting(entry, null, cancel) is { } nodes) return await ConfirmEachTenantAsync(state, nodes, cancel);
-            if (entry <= _deletedHere) Progress = Progress with { Deleted = entry };
+            if (entry <= DeletedHere) Progress = Progress with { Deleted = entry };
         }
 
         return null;
@@ -81,7 +80,7 @@ internal sealed class ErasureCleanup(
     {
         var (waiting, finished) = (missing.Split("; ").ToList(), new List<long>());
         var open = state.Erasures.Where(one => one.Batches.Count == 0 && !one.IsFinishedBy(Progress.Core))
-            .Where(one => one.Record.Redacted > Progress.Deleted && one.Record.Redacted <= _deletedHere);
+            .Where(one => one.Record.Redacted > Progress.Deleted && one.Record.Redacted <= DeletedHere);
         foreach (var erasure in open.ToList())
         {
             if (await findWaiting(erasure.Record.Redacted, erasure.Tenant, cancel) is { } nodes) waiting.AddRange(nodes.Split("; "));
@@ -100,7 +99,7 @@ internal sealed class ErasureCleanup(
         var remains = archives.FindRemains();
         if (remains.Find(remain => remain.Place != ErasurePlace.Locked) is { } remain) return remain.Reason;
         Progress = Progress with { LockedUntil = remains.Max(locked => locked.LockedUntil) };
-        (_deletedHere, _deletion) = (deletion.Through, null);
+        (DeletedHere, _deletion) = (deletion.Through, null);
         return null;
     }
 

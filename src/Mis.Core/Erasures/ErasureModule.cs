@@ -20,14 +20,14 @@ internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : 
         var archives = new ErasedArchives(core.Domain, search.Archives is null ? null : search.ArchiveOf);
         var poster = new Poster(own.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
         var service = new ErasureService(
-            self, own, archives, HoldsOf, poster, reported => new(own, archives, BeginPurge, FindWaitingAsync, reported));
+            self, own, archives, HoldsOf, poster,
+            (reported, deletedHere) => new(own, archives, BeginPurge, FindWaitingAsync, reported, deletedHere));
         var (erasures, log, seen) = (host.State.Get<AgreedErasures>(), host.State.Ledger!, default(ErasureState));
         Follow();
         core.AfterTurn.Add(_ => Follow());
 
         // Until the core has reported a deletion, its journal can have the events.
-        if (log.LastRedaction > Math.Max(erasures.Current.Done, AgreedErasures.ProgressOf(erasures.Current, self).Deleted))
-            own.Redactions.DelayReaders();
+        if (log.LastRedaction > AgreedErasures.DeletedHereOf(erasures.Current, self)) own.Redactions.DelayReaders();
         model.ReadRedactions = own.Redactions.ReadAsync;
         host.Replica.Outputs.Entries.ReadRedactions = () => own.Redactions.ForJournal;
         host.Replica.Outputs.Entries.ReadUnlinked = () => erasures.Current.Unlinked;

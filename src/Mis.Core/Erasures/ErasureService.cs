@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Erasures;
 
@@ -13,10 +14,10 @@ namespace Massif.Mis.Core.Erasures;
 /// <param name="archives">Its archives.</param>
 /// <param name="holdsOf">Returns the legal holds of a tenant, which are not older than <see cref="State"/>.</param>
 /// <param name="poster">Submits its posts.</param>
-/// <param name="createCleanup">Creates what continues from a reported progress.</param>
+/// <param name="createCleanup">Creates what continues from a reported progress, and the deletion of its own copies.</param>
 internal sealed class ErasureService(
     string self, CoreLedger ledger, ErasedArchives archives, Func<ushort, IReadOnlyList<LegalHold>> holdsOf, Poster poster,
-    Func<CoreErasure, ErasureCleanup> createCleanup)
+    Func<CoreErasure, long, ErasureCleanup> createCleanup)
 {
     private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200), IdleInterval = TimeSpan.FromSeconds(1);
 
@@ -66,8 +67,7 @@ internal sealed class ErasureService(
     /// <summary>Returns whether work is left.</summary>
     private async Task<bool> RunRoundAsync(ErasureState state, CancellationToken cancel)
     {
-        var reported = AgreedErasures.ProgressOf(state, self);
-        var cleanup = _cleanup ??= createCleanup(reported);
+        var cleanup = _cleanup ??= createCleanup(AgreedErasures.ProgressOf(state, self), AgreedErasures.DeletedHereOf(state, self));
         var waiting = await TryAsync(() => HideAsync(state, cancel));
         var blocker = await VoteAsync(state, cancel);
 
@@ -78,7 +78,7 @@ internal sealed class ErasureService(
             waiting = await TryAsync(() => cleanup.AdvanceAsync(ledger.ReadRedactions(), State!, cancel));
 
         var progress = cleanup.Progress with { Waiting = CoreErasure.Fit(blocker ?? waiting) };
-        await ReportAsync(reported, progress, cleanup, cancel);
+        await ReportAsync(state, progress, cleanup, cancel);
         return pending > 0 || progress.Waiting is not null || progress.Deleted < progress.Hidden;
     }
 
@@ -111,15 +111,17 @@ internal sealed class ErasureService(
         return blocker;
     }
 
-    private async Task ReportAsync(CoreErasure reported, CoreErasure progress, ErasureCleanup cleanup, CancellationToken cancel)
+    private async Task ReportAsync(ErasureState state, CoreErasure progress, ErasureCleanup cleanup, CancellationToken cancel)
     {
+        var reported = AgreedErasures.ProgressOf(state, self);
+        long? deletedHere = ledger.Domain.Has(Feature.ErasedCopies) && cleanup.DeletedHere > progress.Deleted ? cleanup.DeletedHere : null;
         var (entries, finished) = (cleanup.Entries, cleanup.Finished is [] ? null : cleanup.Finished);
         var hasAdvanced = progress with { Waiting = reported.Waiting } != reported || !entries.SequenceEqual(_postedEntries)
-            || finished is not null;
+            || finished is not null || deletedHere > AgreedErasures.DeletedHereOf(state, self);
         var isStale = progress != reported || entries.Count > 0;
         if (!isStale) _reported = Now; // What a core waits for is worth a post only once it has lasted.
         if (!hasAdvanced && !(isStale && IsDue(_reported))) return;
-        await PostAsync(new(0, [], progress, entries) { Finished = finished }, cancel);
+        await PostAsync(new(0, [], progress, entries) { Finished = finished, DeletedHere = deletedHere }, cancel);
         (_postedEntries, _reported) = (entries, Now);
     }
 

@@ -61,6 +61,8 @@ internal sealed class GatewayErasures(
     {
         var state = readState();
         if (readRedactions() is not { } all || (_unfinished is { } known && known.Of == all && ReferenceEquals(known.State, state))) return;
+        // After a restart, a core without own copies serves readers before it has read the redactions. A gateway may lack those.
+        if (all.Last is null && state.Erasures.Any(one => one.Record.Redacted > state.Done)) return;
         var lines = (all.Last > state.Done ? all.All : []).Where(one => one.Leaf > state.Done).ToLookup(one => one.Leaf);
         // A redaction without events can still change alarms.
         var leaves = lines.Select(leaf => (Entry: leaf.Key, Tenant: (ushort)leaf.First().Tenant))

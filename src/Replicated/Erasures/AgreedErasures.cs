@@ -20,11 +20,15 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>The most erasures with open batches, in all and of one tenant. Each normally takes seconds.</summary>
     public const int MaxOpen = 16, MaxOpenPerTenant = 2;
 
-    /// <summary>The most erasures that are listed.</summary>
-    public const int MaxListed = 256;
+    /// <summary>The most erasures that are listed, and the most of one tenant that are not done.</summary>
+    public const int MaxListed = 256, MaxUnfinishedPerTenant = 64;
 
     /// <summary>The most alarms of each kind in <see cref="ErasureState.Unlinked"/>. Others keep their ledger entries.</summary>
+    /// <remarks>From <see cref="Feature.ErasedCopies"/> on, each erasure has this room, and a tenant with so many must wait.</remarks>
     public const int MaxUnlinked = 4_096;
+
+    /// <summary>With so many alarms in that list, all tenants must wait. One tenant cannot reach it.</summary>
+    public const int MaxUnlinkedInAll = 8 * MaxUnlinked;
 
     /// <summary>The most audit records and alarms that unfinished erasures name, in all and of one tenant.</summary>
     public const int MaxQuotes = 32 * ErasedQuotes.MaxItems, MaxQuotesPerTenant = 4 * ErasedQuotes.MaxItems;
@@ -56,6 +60,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>Gets whether erasures also reach what has an erased value without listing an erased event.</summary>
     internal bool ErasesNames => _domain.Has(Feature.ErasedNames);
 
+    // Then one node that is offline holds back ErasureState.Done for any length of time.
+    private bool AwaitsCopies => _domain.Has(Feature.ErasedCopies);
+
     /// <summary>Returns what the readers of a tenant see.</summary>
     public ErasuresResponse Describe(ushort tenant)
     {
@@ -72,11 +79,18 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     public static CoreErasure ProgressOf(ErasureState state, string core) =>
         state?.Reports.FirstOrDefault(one => one.Progress.Core == core)?.Progress ?? new(core);
 
-    /// <summary>Returns the tenants with erased events whose deletion a core has yet to report.</summary>
+    /// <summary>Returns the redaction up to which a core is known to have deleted its own copies, whatever other nodes have.</summary>
+    public static long DeletedHereOf(ErasureState state, string core)
+    {
+        var report = state.Reports.FirstOrDefault(one => one.Progress.Core == core);
+        return Math.Max(state.Done, Math.Max(report?.Progress.Deleted ?? 0, report?.DeletedHere ?? 0));
+    }
+
+    /// <summary>Returns the tenants with erased events of which a core may still have its own copies.</summary>
     public IReadOnlyList<ushort> ListErasing(string core)
     {
         var state = InEpoch;
-        var deleted = Math.Max(state.Done, ProgressOf(state, core).Deleted);
+        var deleted = DeletedHereOf(state, core);
         return [.. state.Erasures.Where(one => one.Record.Redacted > deleted).Select(one => one.Tenant).Distinct()];
     }
 
@@ -86,12 +100,12 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         ArgumentNullException.ThrowIfNull(post);
         if (post.IsFromWarden || !IsCore(post.Node.Id))
             return new(RejectionCodes.Forbidden, "only a core can carry out an erasure");
-        if (ErasurePost.Read(post.Body) is not { } read || (read.Finished is not null && !_domain.Has(Feature.ErasedCopies)))
+        if (ErasurePost.Read(post.Body) is not { } read || (!AwaitsCopies && read is not { Finished: null, DeletedHere: null }))
             return Rejection.Invalid("the post is malformed");
         if (read.Progress is not { } progress) return null;
         // Otherwise a core could report later erasures as done before they are decided.
         var isPossible = progress.Core == post.Node.Id && progress.Hidden <= (_ledger.LastRedaction ?? 0)
-            && progress.Deleted >= 0 && progress.Deleted <= progress.Hidden
+            && progress.Deleted >= 0 && progress.Deleted <= progress.Hidden && (read.DeletedHere ?? 0) <= progress.Hidden
             && read.Entries.All(entry => entry >= 0 && entry < _ledger.LastRedaction);
         return isPossible ? null : Rejection.Invalid("the post reports what the ledger does not have");
     }
@@ -101,16 +115,15 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     {
         ArgumentNullException.ThrowIfNull(post);
         var read = ErasurePost.Read(post.Body)!;
-        if (read.Progress is { } progress) Report(new(progress, [.. read.Entries.Distinct()]), read.Finished ?? []);
-        else Vote(post.Node.Id, read);
+        if (read.Progress is not { } progress) Vote(post.Node.Id, read);
+        else Report(new(progress, [.. read.Entries.Distinct()]) { DeletedHere = read.DeletedHere }, read.Finished ?? []);
     }
 
     /// <summary>Returns the erasures of a tenant that still have something to delete; null if there are none.</summary>
     internal UnfinishedErasures? FindUnfinished(ushort tenant)
     {
         var state = InEpoch;
-        var records = state.Erasures.Where(one => one.Tenant == tenant && !IsFinishedByAll(one)).Select(one => one.Record)
-            .Where(record => record.Pending > 0 || record.Redacted > state.Done).ToList();
+        var records = state.Erasures.Where(one => one.Tenant == tenant && !IsDone(state, one)).Select(one => one.Record).ToList();
         if (records.Count == 0) return null;
         return new(records.ConvertAll(record => record.Entry), records.Sum(record => (long)record.Events - record.Refused));
     }
@@ -125,7 +138,8 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         var positions = own.SelectMany(one => one.Batches).Select(line => ErasedEvents.Parse(line)!.Position).ToHashSet();
         var isBlocked = open.Count >= MaxOpen || own.Count >= MaxOpenPerTenant
             || request.Batches.Any(batch => positions.Contains(batch.Position))
-            || (request.Quotes is { Count: var count } && !HasRoomForQuotes(tenant, count));
+            || (request.Quotes is { Count: var count } && !HasRoomForQuotes(tenant, count))
+            || (AwaitsCopies && !HasRoomToWait(tenant));
         return isBlocked ? new(RejectionCodes.Conflict, "an earlier erasure must finish first; see: massif erase status") : null;
     }
 
@@ -138,7 +152,8 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
             Pending = request.Events,
         };
         var erasures = state.Erasures.ToList();
-        if (erasures.Count == MaxListed) erasures.RemoveAt(erasures.FindIndex(one => one.Batches.Count == 0));
+        if (erasures.Count == MaxListed)
+            erasures.RemoveAt(erasures.FindIndex(one => AwaitsCopies ? IsDone(state, one) : one.Batches.Count == 0));
         var begun = new StoredErasure(record, tenant, _ledger.LastRedaction ?? 0, [.. request.Batches.Select(batch => $"{batch}")], [])
         {
             Quotes = request.Quotes,
@@ -147,10 +162,12 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         Current = state with { Version = state.Version + 1, Erasures = erasures };
     }
 
-    private static ErasureState WithUnlinked(ErasureState state, long leaf, IEnumerable<(AlarmId Id, bool HasLostEvents)> alarms)
+    /// <summary>Lists the alarms that an erasure has changed with the last redaction.</summary>
+    private ErasureState WithUnlinked(ErasureState state, long erasure, IEnumerable<(AlarmId Id, bool HasLostEvents)> alarms)
     {
-        var unlinked = alarms.Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents));
-        var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => one.HasLostEvents);
+        var (leaf, owner) = (_ledger.LastRedaction!.Value, AwaitsCopies ? erasure : default(long?));
+        var unlinked = alarms.Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents) { Erasure = owner });
+        var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => (one.Erasure, one.HasLostEvents));
         return state with { Unlinked = [.. byKind.SelectMany(alike => alike.Take(MaxUnlinked))] };
     }
 
@@ -170,6 +187,16 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
             && count + erasures.Where(one => one.Tenant == tenant).Sum(one => one.Quotes?.Count ?? 0) <= MaxQuotesPerTenant;
     }
 
+    /// <summary>Returns whether the state can keep one more erasure of a tenant, and its alarms, until it is done.</summary>
+    private bool HasRoomToWait(ushort tenant)
+    {
+        var state = InEpoch;
+        var unfinished = state.Erasures.Where(one => !IsDone(state, one)).ToList();
+        var own = unfinished.Where(one => one.Tenant == tenant).Select(one => (long?)one.Record.Entry).ToHashSet();
+        return unfinished.Count < MaxListed && own.Count < MaxUnfinishedPerTenant
+            && state.Unlinked.Count < MaxUnlinkedInAll && state.Unlinked.Count(one => own.Contains(one.Erasure)) < MaxUnlinked;
+    }
+
     /// <summary>After the last batch, clears the alarms that an erasure names, and makes the cores look for its audit records.</summary>
     private StoredErasure EraseQuotes(StoredErasure erasure, bool hasRedacted, ref ErasureState state)
     {
@@ -177,23 +204,25 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (record.Refused > 0 && record.Refused == record.Events) return erasure with { Quotes = null };
         var tenant = _stateOf(erasure.Tenant)!;
         if (!hasRedacted) _ledger.Redact(record.Entry, tenant.Domain.Tenant, []); // The cores report their progress by these leaves.
-        var leaf = _ledger.LastRedaction!.Value;
-        state = WithUnlinked(state, leaf, new QuoteEraser(tenant, []).Clear(quotes.Alarms));
-        return erasure with { Record = record with { Redacted = leaf } };
+        state = WithUnlinked(state, record.Entry, new QuoteEraser(tenant, []).Clear(quotes.Alarms));
+        return erasure with { Record = record with { Redacted = _ledger.LastRedaction!.Value } };
     }
 
     private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
 
-    private bool IsFinishedByAll(StoredErasure erasure) => _domain.Replicas.All(core => erasure.IsFinishedBy(core.Id));
+    private bool IsDone(ErasureState state, StoredErasure erasure) => erasure.Batches.Count == 0 && _domain.Replicas.All(core =>
+        erasure.IsFinishedBy(core.Id) || erasure.Record.Redacted <= Math.Max(state.Done, ProgressOf(state, core.Id).Deleted));
 
     private ErasureState WithDone(ErasureState state)
     {
         var done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted));
-        var erasures = state.Erasures
-            .Select(one => one is { Quotes: not null, Batches.Count: 0 } && (one.Record.Redacted <= done || IsFinishedByAll(one))
-                ? one with { Quotes = null }
-                : one);
-        return state with { Done = done, Erasures = [.. erasures], Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done)] };
+        var finished = state.Erasures.Where(one => IsDone(state, one)).Select(one => (long?)one.Record.Entry).ToHashSet();
+        return state with
+        {
+            Done = done,
+            Erasures = [.. state.Erasures.Select(one => finished.Contains(one.Record.Entry) ? one with { Quotes = null } : one)],
+            Unlinked = [.. state.Unlinked.Where(one => one.Redaction > done && !finished.Contains(one.Erasure))],
+        };
     }
 
     private void Vote(string core, ErasurePost post)
@@ -208,7 +237,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (round.Agreed.Count > 0)
         {
             _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
-            state = WithUnlinked(state, _ledger.LastRedaction!.Value, new QuoteEraser(tenant, round.Agreed).Run());
+            state = WithUnlinked(state, post.Erasure, new QuoteEraser(tenant, round.Agreed).Run());
         }
 
         // One that repeats an earlier erasure is done only when that is.

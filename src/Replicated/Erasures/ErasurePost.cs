@@ -53,13 +53,16 @@ public sealed record ErasurePost(long Erasure, IReadOnlyList<BatchVote> Votes, C
     public const int MaxEntries = 2_048;
 
     private static readonly StateJson Json = Declare(new())
-        .With<ErasurePost>("erasure votes progress entries finished")
+        .With<ErasurePost>("erasure votes progress entries finished deleted_here")
         .With<BatchVote>("batch finding line first last traces")
         .With<ErasedTraces>("first last digests")
         .Canonical;
 
     /// <summary>Gets the erasures that the core has finished while an earlier one of another tenant waits; null for none.</summary>
     public IReadOnlyList<long>? Finished { get; init; }
+
+    /// <summary>Gets the redaction up to which the core has deleted its own copies; null unless that is ahead of its progress.</summary>
+    public long? DeletedHere { get; init; }
 
     /// <summary>Reads a post; null if it is malformed or too large.</summary>
     public static ErasurePost? Read(string body)

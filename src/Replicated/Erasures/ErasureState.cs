@@ -17,20 +17,24 @@ public sealed record ErasureState(
 
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
-        .With<UnlinkedAlarm>("id redaction has_lost_events")
+        .With<UnlinkedAlarm>("id redaction has_lost_events erasure")
         .With<StoredErasure>("record tenant after batches votes quotes finished_by")
         .With<ErasedQuotes>("audit_records alarms")
         .With<ErasedRecord>("entry second")
         .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
         .With<StoredVote>("batch core finding digest")
-        .With<ErasureReport>("progress entries");
+        .With<ErasureReport>("progress entries deleted_here");
 }
 
 /// <summary>An alarm that has lost a link or events.</summary>
 /// <param name="Id">Its ID.</param>
 /// <param name="Redaction">The ledger entry of the redaction.</param>
 /// <param name="HasLostEvents">Whether it has lost events, and with them its key.</param>
-public sealed record UnlinkedAlarm(string Id, long Redaction, bool HasLostEvents = false);
+public sealed record UnlinkedAlarm(string Id, long Redaction, bool HasLostEvents = false)
+{
+    /// <summary>Gets the ledger entry of its erasure; null before <see cref="Domain.Feature.ErasedCopies"/>.</summary>
+    public long? Erasure { get; init; }
+}
 
 /// <summary>One erasure.</summary>
 /// <param name="Record">What clients see.</param>
@@ -65,4 +69,8 @@ public sealed record StoredVote(string Batch, string Core, BatchFinding Finding,
 /// <summary>What a core has last reported.</summary>
 /// <param name="Progress">Its progress.</param>
 /// <param name="Entries">The entries that it found to quote erased events, and that fewer than f + 1 cores have named.</param>
-public sealed record ErasureReport(CoreErasure Progress, IReadOnlyList<long> Entries);
+public sealed record ErasureReport(CoreErasure Progress, IReadOnlyList<long> Entries)
+{
+    /// <inheritdoc cref="ErasurePost.DeletedHere"/>
+    public long? DeletedHere { get; init; }
+}

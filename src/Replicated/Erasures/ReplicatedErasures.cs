@@ -19,7 +19,8 @@ internal static class ReplicatedErasures
         var perCore = (VoteBytes * AgreedErasures.MaxOpen * AgreedErasures.Window) + (64 * ErasurePost.MaxEntries);
         var listed = (RecordBytes * AgreedErasures.MaxListed) + (AlarmBytes * AgreedErasures.MaxUnlinked);
         var quotes = provider.Domain.Has(Feature.ErasedNames) ? AlarmBytes * AgreedErasures.MaxQuotes : 0;
-        var bytes = ListBytes + listed + quotes + (perCore * provider.Domain.Replicas.Count);
+        var unlinked = provider.Domain.Has(Feature.ErasedCopies) ? AlarmBytes * AgreedErasures.MaxUnlinkedInAll : 0;
+        var bytes = ListBytes + listed + quotes + unlinked + (perCore * provider.Domain.Replicas.Count);
         return new(Feature.Erasure, [erasures], [], [new("erasures in progress, with their copies", bytes)]);
     }
 

@@ -20,15 +20,17 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
     private const long Nanoseconds = 1_000_000_000;
 
     private readonly DecisionRig _rig;
+    private readonly DomainDescription _domain;
     private readonly RuleDefinition _rule;
     private readonly Dictionary<ulong, PlacedBatch> _archive = [];
     private readonly List<SealedBatch> _sealed = [];
     private readonly List<Body> _bodies = [];
 
-    public ErasureRig(int level = FeatureLevels.Level4, RuleDefinition? rule = null)
+    public ErasureRig(int level = FeatureLevels.Level4, RuleDefinition? rule = null, params DomainTenant[] tenants)
     {
         _rule = rule ?? FakeReplica.Rule;
         _rig = new(level, faults: 1);
+        _domain = tenants is [] ? _rig.Domain : DomainEdit.WithTenants(_rig.Domain, [.. tenants]);
         Test = NewState();
         Cut(null);
     }
@@ -110,6 +112,16 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
 
     public string? Order(string kind, string text) => Test.Order(_rig.Sign(kind, "operator", text), Second)?.Code;
 
+    public string? OrderIn(string tenant, string kind, string text)
+    {
+        var (decision, applications) = (_rig.Sign(kind, "operator", text) with { Tenant = tenant }, Test.State.Applications);
+        foreach (var application in applications) application.BeginCut(Second * Nanoseconds);
+        var rejection = Test.State.Of(decision).Decisions.Admit(decision, Second * Nanoseconds);
+        foreach (var application in applications) application.Decide(decision, Second * Nanoseconds);
+        foreach (var application in applications) application.EndCut();
+        return rejection?.Code;
+    }
+
     public string? Decide(params ErasedEvents[] batches) =>
         Order(DecisionKind.Erasure, new EventErasure("asked", batches).ToText());
 
@@ -157,7 +169,7 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
         Test.Restore(snapshot);
     }
 
-    private TestState NewState() => new(_rig.Domain, RuleSet.Of(_rule), this);
+    private TestState NewState() => new(_domain, RuleSet.Of(_rule), this);
 
     private void Cut(byte[]? batch)
     {
