@@ -38,7 +38,8 @@ public sealed class AuditReporter(AuditQueue queue, VotingClient client, DomainD
     /// <summary>Returns why a claim is not confirmed; null if it is.</summary>
     private async Task<string?> SubmitAsync(PendingClaim claim, CancellationToken cancel)
     {
-        var signed = Claim.Sign(domain, claimant, key, claim.Time, claim.Lines);
+        var lines = domain.Has(Feature.ErasedNames) ? await LateQueries.RemoveAsync(claim.Lines, client, cancel) : claim.Lines;
+        var signed = Claim.Sign(domain, claimant, key, claim.Time, lines);
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             var answers = await client.DecideAsync(signed.ToBytes(), cancel);

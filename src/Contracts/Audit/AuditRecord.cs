@@ -94,6 +94,16 @@ public sealed record AuditRecord(DateTimeOffset Time, string Action)
         return Owner ?? named ?? (counted is [{ } only] ? only : DomainTenant.DefaultName);
     }
 
+    /// <summary>Returns whether it has one of the <see cref="QueryDetails"/>.</summary>
+    public bool HasQuery() => Details is { } details && QueryDetails.Any(details.ContainsKey);
+
+    /// <summary>Returns it as an erasure leaves it. It must have a query.</summary>
+    public AuditRecord WithoutQuery() => this with
+    {
+        Details = new OrderedDictionary<string, string>(
+            Details!.Select(one => QueryDetails.Contains(one.Key) ? new(one.Key, "(erased)") : one)),
+    };
+
     /// <summary>Returns whether it is about a console user or an API client of this name.</summary>
     public bool IsAbout(string name) => User == name || Client == name || Client?.Split('/')[^1] == name;
 

@@ -10,9 +10,6 @@ namespace Massif.Replicated.Audit;
 /// <param name="provider">The state of the default tenant.</param>
 internal sealed class AuditFiling(ModuleSet provider)
 {
-    /// <summary>What replaces a query.</summary>
-    public const string Erased = "(erased)";
-
     private readonly Dictionary<string, DomainTenant> _tenants = provider.Domain.Tenants.ToDictionary(tenant => tenant.Name);
 
     /// <summary>Returns the tenant of the leaf, and the record for its body.</summary>
@@ -25,21 +22,15 @@ internal sealed class AuditFiling(ModuleSet provider)
         var tenant = record.Owner is null && named is { IsRemoved: true }
             ? named
             : _tenants.GetValueOrDefault(record.FindTenant()) ?? DomainTenant.Default;
-        if (!tenant.IsRemoved) return (tenant.Name, HasMissedErasure(record, tenant, time) ? WithoutQuery(record) : record);
+        if (!tenant.IsRemoved) return (tenant.Name, HasMissedErasure(record, tenant, time) ? record.WithoutQuery() : record);
         var isHeld = provider.Get<AgreedHolds>().Protects(tenant.Name);
         return (tenant.Name, isHeld ? record : new(record.Time, record.Action) { Claimant = record.Claimant });
     }
 
-    private static AuditRecord WithoutQuery(AuditRecord record) => record with
-    {
-        Details = new OrderedDictionary<string, string>(
-            record.Details!.Select(one => AuditRecord.QueryDetails.Contains(one.Key) ? new(one.Key, Erased) : one)),
-    };
-
     // The signer of the erasure could not see this record, and the cores do not know the value.
     private bool HasMissedErasure(AuditRecord record, DomainTenant tenant, long time)
     {
-        if (record.Details is not { } details || !AuditRecord.QueryDetails.Any(details.ContainsKey)) return false;
+        if (!record.HasQuery()) return false;
         var now = DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick);
         var hasMissed = provider.Get<AgreedErasures>().Current.Erasures.Any(one =>
             one.Tenant == tenant.Number && one.Record.Time <= now && one.Record.Time - record.Time > ErasedQuotes.AuditDelay);
