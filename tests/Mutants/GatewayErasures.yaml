@@ -41,3 +41,17 @@
       find: ' && (owner == 0 || owner == leaf.Tenant)'
       replace: ' && owner >= 0'
   test: GatewayErasureTests.The_gateway_of_a_tenant_neither_gets_nor_delays_the_erasures_of_others
+
+- name: A gateway repeats an applied erasure at each start (F14)
+  patches:
+    - file: src/Outputs/Erasures/ErasureWatch.cs
+      find: '(_pending, _begun, _lastTaken) = ([], _received, _lastPending);'
+      replace: '(_pending, _begun, _lastTaken) = ([], _received, _begun < 0 ? _lastPending : default);'
+  test: ErasureWatchTests.A_restart_or_an_epoch_confirms_an_unfinished_erasure_without_repeating_it
+
+- name: A gateway skips other redactions with the same entry (F14)
+  patches:
+    - file: src/Outputs/Erasures/ErasureWatch.cs
+      find: 'AppliedRedaction.Of(page) == _skipUpTo'
+      replace: 'page.Entry == _skipUpTo.Entry'
+  test: ErasureWatchTests.Nothing_is_skipped_in_a_ledger_that_lacks_the_applied_redaction

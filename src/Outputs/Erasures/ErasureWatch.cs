@@ -1,6 +1,7 @@
 using Massif.Broker;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Outputs.Gateway;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -8,10 +9,14 @@ using Massif.Reb.Wire;
 namespace Massif.Outputs.Erasures;
 
 /// <summary>Fetches the redactions that f + 1 cores attest, confirms the applied ones, and decides when sending is safe (F14).</summary>
-/// <remarks>It stores nothing: each start and each epoch fetch the unfinished erasures again. Synchronous and deterministic.</remarks>
+/// <remarks>
+/// Each start and each epoch fetch the unfinished redactions again, and skip those up to the last applied one. If the cores do not name
+/// that one, it begins again and skips nothing. Synchronous and deterministic.
+/// </remarks>
 /// <param name="domain">The domain.</param>
 /// <param name="links">The links to the cores.</param>
-internal sealed class ErasureWatch(DomainDescription domain, ILinks links)
+/// <param name="log">Stores the last applied redaction.</param>
+internal sealed class ErasureWatch(DomainDescription domain, ILinks links, ProgressLog log)
 {
     /// <summary>How long after a query the response of f + 1 cores that nothing else is erased permits sending.</summary>
     public const int LeaseMs = 10_000;
@@ -24,6 +29,8 @@ internal sealed class ErasureWatch(DomainDescription domain, ILinks links)
     private readonly Dictionary<ReplicaId, long> _known = []; // The last redaction that a core is known to obey.
     private Dictionary<ushort, ErasedIds> _pending = [];
     private long _received, _begun, _applied;
+    private AppliedRedaction _skipUpTo = AppliedRedaction.Read(log); // Until the cores have named it.
+    private AppliedRedaction _lastPending, _lastTaken;
     private Instant _askAt;
 
     /// <summary>Gets until when nothing that the gateway has stored is known to be erased.</summary>
@@ -34,18 +41,29 @@ internal sealed class ErasureWatch(DomainDescription domain, ILinks links)
 
     private bool IsFull => _pending.Values.Sum(erased => erased.Count) >= MaxPending;
 
+    private bool IsSkipping => _skipUpTo != default;
+
     private bool IsCaughtUp => _denials.Count >= domain.Quorums.OneCorrect;
 
     /// <summary>Returns whether the items of a core leave out all that the gateway has erased. A lagging one could bring it back.</summary>
-    public bool IsCurrent(ReplicaId core) => _begun == 0 || _known.GetValueOrDefault(core) >= _begun;
+    public bool IsCurrent(ReplicaId core) => !IsSkipping && (_begun == 0 || _known.GetValueOrDefault(core) >= _begun);
 
-    /// <summary>Begins again, because the ledger may use its indexes for other entries after a recovery or a rollback.</summary>
+    /// <summary>Fetches the unfinished redactions again.</summary>
     public void Restart(DomainDescription next)
     {
         (domain, _received, _begun, _applied, _askAt) = (next, 0, 0, 0, default);
         _votes.Clear();
         _denials.Clear();
         _known.Clear();
+        _skipUpTo = AppliedRedaction.Read(log);
+    }
+
+    /// <summary>Applies them again too: after a recovery or a rollback, the cores may have resent what was erased.</summary>
+    public void Reset()
+    {
+        (_lastPending, _lastTaken) = (default, default);
+        _lastTaken.Write(log);
+        Restart(domain);
     }
 
     /// <summary>The link to a core was established.</summary>
@@ -69,27 +87,32 @@ internal sealed class ErasureWatch(DomainDescription domain, ILinks links)
         if (page.After != _received) return true;
         _votes.Remove(from);
         if (page.Entry == 0) Deny(from, new(page.Asked));
-        else if (page.Entry > _received && !IsFull) Vote(from, page, Digest.Of(body[sizeof(long)..]));
+        else if (page.Entry > _received && (IsSkipping || !IsFull)) Vote(from, page, Digest.Of(body[sizeof(long)..]));
         return true;
     }
 
     /// <summary>Returns what to erase now, by tenant; null if there is nothing, or more is about to arrive.</summary>
     public IReadOnlyDictionary<ushort, ErasedIds>? TakePending()
     {
-        if (_pending.Count == 0 || !(IsCaughtUp || IsFull)) return null;
+        if (_pending.Count == 0 || IsSkipping || !(IsCaughtUp || IsFull)) return null;
         var taken = _pending;
-        (_pending, _begun) = ([], _received);
+        (_pending, _begun, _lastTaken) = ([], _received, _lastPending);
         Renew();
         return taken;
     }
 
     /// <summary>All stores are without what <see cref="TakePending"/> has returned.</summary>
-    public void OnApplied() => (_applied, _askAt) = (_begun, default);
+    public void OnApplied()
+    {
+        (_applied, _askAt) = (_begun, default);
+        _lastTaken.Write(log);
+    }
 
     private void Deny(ReplicaId from, Instant asked)
     {
         _denials[from] = asked;
-        if (_pending.Count == 0) Renew();
+        if (IsSkipping && IsCaughtUp) Reset();
+        else if (_pending.Count == 0) Renew();
     }
 
     private void Renew()
@@ -103,10 +126,18 @@ internal sealed class ErasureWatch(DomainDescription domain, ILinks links)
     {
         _votes[from] = digest;
         if (_votes.Values.Count(vote => vote == digest) < domain.Quorums.OneCorrect) return;
-        _pending.TryAdd(page.Tenant, new());
-        _pending[page.Tenant].Add(page);
         (_received, _askAt) = (page.Entry, default);
         _votes.Clear();
         _denials.Clear();
+        if (!IsSkipping) AddPending(page);
+        else if (AppliedRedaction.Of(page) == _skipUpTo) (_begun, _applied, _skipUpTo) = (page.Entry, page.Entry, default);
+        else if (page.Entry >= _skipUpTo.Entry) Reset();
+    }
+
+    private void AddPending(GatewayErasurePage page)
+    {
+        _pending.TryAdd(page.Tenant, new());
+        _pending[page.Tenant].Add(page);
+        _lastPending = AppliedRedaction.Of(page);
     }
 }

@@ -58,7 +58,8 @@ public sealed class GatewayHost
     {
         ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _links, _disk, _writers, _counters) = (domain, self, links, disk, writers, counters);
-        (_log, _broker, _stores, _erasures) = (new(disk), broker, stores, new(domain, links));
+        (_log, _broker, _stores) = (new(disk), broker, stores);
+        _erasures = new(domain, links, _log);
         if (FollowsErasures) stores!.Permit(TimeSpan.Zero);
         _rollback = new(_log, domain.Quorums);
         if (_log[OutputKey.OfBroker(self).Number] is var (_, queued)) broker?.Open(queued); // It also serves without a quorum.
@@ -182,6 +183,7 @@ public sealed class GatewayHost
         {
             _erasingTenants = null;
             _erasures.OnApplied();
+            _mustSync = true;
         }
 
         if (_erasingTenants is null && _erasures.TakePending() is { } erased)
@@ -245,12 +247,12 @@ public sealed class GatewayHost
     private void Rewind(ulong position, in ClockReading now)
     {
         _broker?.Host.OnRecovery();
-        _erasures.Restart(_domain);
+        _erasures.Reset();
+        _mustSync = true;
         foreach (var number in _log.After(position))
         {
             var (life, progress) = _log[number]!.Value;
             _log.Append(number, life, progress.UpTo(position));
-            _mustSync = true;
         }
 
         foreach (var output in _outputs.Values.ToArray()) // Even one that has written less may have accepted more.
@@ -289,6 +291,7 @@ public sealed class GatewayHost
         var broker = tenant.IsDefault ? _broker : null;
         if (broker is not null) all = all.Append((OutputDefinition.OfBroker(_domain[_self].Id), OutputKey.OfBroker(_self)));
         if (goesBack) broker?.Host.OnRecovery();
+        if (goesBack && tenant.Number == _domain.OwnerOf(_self.Value)) _erasures.Reset();
         var used = new HashSet<uint>();
         foreach (var (definition, key) in all)
         {

@@ -16,23 +16,24 @@ public sealed class ErasureWatchTests : ILinks, IOutputWriters, IOutputStores
     private const string Text = "outputs:\n  - name: siem\n    gateway: gateway1\n    to:\n      kind: file\n";
     private const long Second = 1_000_000_000;
 
-    private readonly GatewayHost _host;
+    private readonly MemoryDisk _disk = new();
+    private readonly DomainDescription _domain;
     private readonly List<OutputProgress> _starts = [];
     private readonly List<ErasedIds> _erased = [];
     private readonly List<ulong> _written = [];
+    private GatewayHost _host;
     private GatewayErasureQuery _query = null!;
     private TimeSpan? _permit;
     private long _now = 100 * Second;
 
     public ErasureWatchTests()
     {
-        var disk = new MemoryDisk();
-        new ProgressLog(disk).Append(1, 1, new(90, 0, Refused: 5, 0, default) { Revision = 1, Counts = new(4, 3, 2) });
+        new ProgressLog(_disk).Append(1, 1, new(90, 0, Refused: 5, 0, default) { Revision = 1, Counts = new(4, 3, 2) });
         var nodes = Enumerable.Range(0, 5).Select(i => new DomainNode(
             new((ushort)i), i < 4 ? $"core{i + 1}" : "gateway1", i < 4 ? NodeRole.Core : NodeRole.Gateway, [], null, default,
             NodePublicKeys.None));
-        var domain = new DomainDescription("test", 1, 0, 0, 1, demo: false, [.. nodes], [], new(), FeatureLevels.Level5);
-        _host = new(domain, new(4), this, disk, this, new(), stores: this);
+        _domain = new DomainDescription("test", 1, 0, 0, 1, demo: false, [.. nodes], [], new(), FeatureLevels.Level5);
+        _host = new(_domain, new(4), this, _disk, this, new(), stores: this);
         Receive(OutputFrames.Build(new AgreedOutputs([(new OutputKey(1, 1), 0)], Text)), 0, 1);
     }
 
@@ -92,6 +93,53 @@ public sealed class ErasureWatchTests : ILinks, IOutputWriters, IOutputStores
         Assert.Equal([91UL], _written);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_restart_or_an_epoch_confirms_an_unfinished_erasure_without_repeating_it(bool isRestarted)
+    {
+        Apply(Erased.Page(1) with { Entry = 9 }, Erased.Page(2) with { After = 9 });
+        if (isRestarted) Restart();
+        else _host.ChangeDomain(_domain);
+        _host.EndTurn(Now);
+        Assert.Equal((0, 0), (_query.After, _query.Erased));
+
+        Respond(Erased.Page(1) with { Entry = 9 }, 0, 1);
+        Respond(Erased.Page(2) with { After = 9 }, 0, 1);
+        Respond(Nothing, 0, 1);
+
+        Assert.Single(_erased);
+        Assert.Equal(10, _query.Erased);
+    }
+
+    [Theory]
+    [InlineData(9)]
+    [InlineData(10)]
+    [InlineData(11)]
+    public void Nothing_is_skipped_in_a_ledger_that_lacks_the_applied_redaction(long entry)
+    {
+        Apply(Erased.Page(1));
+        Restart();
+        var other = Erased.Page(2) with { Entry = entry };
+        Respond(other, 0, 1);
+        if (_query.After > 0) Respond(Nothing, 0, 1);
+        Assert.Equal((0, 0), (_query.After, _query.Erased));
+
+        Apply(other);
+
+        Assert.True(_erased[1].Contains(new EventId("edge1", 7, 1, 2)));
+    }
+
+    [Fact]
+    public void A_recovery_repeats_the_unfinished_erasures()
+    {
+        Apply(Erased.Page(1));
+        Restart();
+        Receive(OutputFrames.Build(new AgreedOutputs([(new OutputKey(1, 1), 0)], Text) { RestartEpoch = 2, RestartPosition = 90 }), 0, 1);
+        Apply(Erased.Page(1));
+        Assert.Equal(2, _erased.Count);
+    }
+
     bool ILinks.TrySend(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
         if (Frames.TypeOf(frame.Span) == (byte)FrameType.GatewayErasureQuery) _query = GatewayErasureQuery.Read(Frames.BodyOf(frame.Span))!;
@@ -111,6 +159,20 @@ public sealed class ErasureWatchTests : ILinks, IOutputWriters, IOutputStores
     void IOutputStores.Permit(TimeSpan time) => _permit = time;
 
     void IOutputStores.Erase(IReadOnlyDictionary<ushort, ErasedIds> erased) => _erased.Add(erased[0]);
+
+    private void Restart()
+    {
+        _host = new(_domain, new(4), this, _disk, this, new(), stores: this);
+        _host.EndTurn(Now);
+    }
+
+    private void Apply(params GatewayErasurePage[] pages)
+    {
+        foreach (var page in pages) Respond(page, 0, 1);
+        Respond(Nothing, 0, 1);
+        _host.OnErased(new Dictionary<string, ErasedRecords>());
+        _host.EndTurn(Now);
+    }
 
     private void Respond(GatewayErasurePage page, params ushort[] cores) =>
         Receive(Frames.Make((byte)FrameType.GatewayErasurePage, page.ToBytes()), cores);
