@@ -76,3 +76,10 @@
       find: 'own.Count < MaxUnfinishedPerTenant'
       replace: 'own.Count < MaxListed'
   test: WaitingErasureTests.A_full_list_drops_only_an_erasure_that_is_done_and_each_tenant_has_its_share
+
+- name: 'R21: an edge confirms although it has a damaged spool'
+  patches:
+    - file: src/Mis.Edge/Modules/ErasureModule.cs
+      find: 'var isPurged = damaged.Count == 0;'
+      replace: 'var isPurged = true;'
+  test: PurgeTests.A_damaged_spool_stays_and_is_named_until_a_person_deletes_it

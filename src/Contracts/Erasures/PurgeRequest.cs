@@ -17,4 +17,10 @@ public sealed record PurgeResponse(long Entry, int Core, int Machine, bool IsPur
 {
     /// <summary>The most agents that are named.</summary>
     public const int MaxAgents = 5;
+
+    /// <summary>The most damaged spools that are named.</summary>
+    public const int MaxSpools = 4;
+
+    /// <summary>Gets how the file names of its first damaged spools begin. Only a person deletes those.</summary>
+    public IReadOnlyList<string>? DamagedSpools { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
@@ -15,7 +16,7 @@ namespace Massif.Mis.Core.Erasures;
 /// <param name="self">This replica.</param>
 /// <param name="hasSent">Returns whether the cores have ever ordered a batch of an edge.</param>
 /// <param name="send">Sends a request to an edge, over the given path or the next one.</param>
-internal sealed class EdgeErasures(
+internal sealed partial class EdgeErasures(
     DomainDescription domain, ReplicaId self, Func<NodeIndex, bool> hasSent, Action<NodeIndex, byte[], uint> send) : IProtocol
 {
     private const int RepeatMilliseconds = 500;
@@ -53,12 +54,18 @@ internal sealed class EdgeErasures(
         if (!_waits.TryGetValue(response.Entry, out var wait)) return;
         if (wait.Responses.GetValueOrDefault((edge, response.Machine)) is { IsPurged: true, AgentCount: <= 0 }) return;
         var names = response.Agents.Take(PurgeResponse.MaxAgents).Select(name => OnDemand.AgentOf(name ?? "")).OfType<string>();
-        wait.Responses[(edge, response.Machine)] = response with { Agents = [.. names] };
+        var spools = (response.DamagedSpools ?? []).Take(PurgeResponse.MaxSpools).Where(name => SpoolName().IsMatch(name ?? ""));
+        wait.Responses[(edge, response.Machine)] = response with { Agents = [.. names], DamagedSpools = [.. spools] };
     }
+
+    [GeneratedRegex(@"^(pair_)?spool_(bulk|urgent)_[0-9a-f]{16}\z")]
+    private static partial Regex SpoolName();
 
     private static string? Describe(string node, PurgeResponse? response)
     {
         if (response is null) return $"{node} does not respond, and may have copies (start or remove it)";
+        if (response.DamagedSpools is [_, ..] spools)
+            return $"{node} has damaged spools that may have copies (delete its files {string.Join("*, ", spools)}*, and restart it)";
         if (!response.IsPurged) return $"{node} has yet to deliver and delete its earlier events";
         if (response.AgentCount <= 0) return null;
         var more = response.AgentCount > response.Agents.Count ? Invariant($" and {response.AgentCount - response.Agents.Count} more") : "";

@@ -12,11 +12,16 @@ using Massif.Reb.Source;
 namespace Massif.Mis.Edge.Modules;
 
 /// <summary>Deletes delivered events from the spools, and confirms that for itself and its agents when a core asks (R21).</summary>
-/// <remarks>An edge never learns what is erased. It deletes everything that it has had since before the erasure.</remarks>
+/// <remarks>
+/// An edge never learns what is erased, and a faulty core can invent a request. So it deletes no undelivered event, and only names the
+/// damaged spools.
+/// </remarks>
 internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, SourceWatch sources, AgentInventory agents) : EdgeModule
 {
     private const long MaxAgeMilliseconds = 50L * 366 * 86_400_000;
+    private const int RequestsPerSecond = 10; // Of one core for one tenant. A correct core sends two.
 
+    private readonly Dictionary<(ReplicaId Core, ushort? Tenant), RateCredit> _credits = [];
     private SourceParts _parts = parts;
     private Instant? _clearedAt;
 
@@ -46,25 +51,44 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
             return;
         }
 
+        if (!MayAsk(from, request.Tenant, now.Now))
+        {
+            _parts.Counters.Of("massif_frames_refused_total{reason=\"purge_rate\"}").Add();
+            return;
+        }
+
         var age = request.AgeMilliseconds * 1_000_000;
         var decided = new Instant(now.Now.Nanoseconds - age);
-        if (_clearedAt is null || _clearedAt < decided) ClearOtherCopies(now.Now);
-        var isPurged = true;
+        if (_clearedAt is null || _clearedAt < decided) ClearSamples(now.Now);
+        List<string> damaged = [.. streams.All.SelectMany(stream => stream.Source.ListDamagedSpools()), .. Pair?.ListDamagedCopies() ?? []];
+        var isPurged = damaged.Count == 0;
         foreach (var schedule in Schedules) isPurged &= schedule.Request(decided, now.Now);
         var tenant = request.Tenant == _parts.Domain[_parts.Self].Tenant ? null : request.Tenant;
         var missing = agents.ListUnpurged(tenant, (now.WallNanoseconds - age) / 1_000_000_000);
         var response = new PurgeResponse(
             request.Entry, from.Index, _parts.Machine ?? 0, isPurged && missing is not null, missing?.Count ?? 0,
-            [.. missing?.Take(PurgeResponse.MaxAgents) ?? []]);
+            [.. missing?.Take(PurgeResponse.MaxAgents) ?? []])
+        {
+            DamagedSpools = damaged.Count == 0 ? null : [.. damaged.Take(PurgeResponse.MaxSpools)],
+        };
         streams.Bulk.Source.SendToReplicas(EnvelopeContent.PurgeResponse, Encoding.UTF8.GetBytes(ApiJson.Write(response)));
     }
 
-    /// <summary>Deletes the samples of unparsed lines, and the spools that are damaged or have ended.</summary>
-    private void ClearOtherCopies(Instant now)
+    private bool MayAsk(ReplicaId core, string tenant, Instant now)
+    {
+        var key = (core, _parts.Domain.FindTenant(tenant)?.Number);
+        var credit = _credits.GetValueOrDefault(key, new(RequestsPerSecond));
+        credit.Refill(now);
+        if (credit.Left <= 0) return false;
+        credit.Left--;
+        _credits[key] = credit;
+        return true;
+    }
+
+    /// <summary>Deletes the samples of unparsed lines.</summary>
+    private void ClearSamples(Instant now)
     {
         _clearedAt = now;
         foreach (var source in sources.Tenants.SelectMany(tenant => tenant.List.All)) source.ClearSamples();
-        foreach (var stream in streams.All) stream.Source.DeleteOtherSpools();
-        Pair?.DeleteDamagedCopies();
     }
 }

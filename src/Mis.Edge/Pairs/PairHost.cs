@@ -142,11 +142,10 @@ internal sealed class PairHost
             _pair.Partner.Send(PairMessageKind.AgentPurged, (ulong)before, Encoding.UTF8.GetBytes(agent));
     }
 
-    /// <summary>Deletes the copies that could not be opened.</summary>
-    public void DeleteDamagedCopies()
-    {
-        foreach (var stream in _paired) SpoolCopy.DeleteOthers(_parts.Disk, stream.Class, stream.Copies.Select(copy => copy.Incarnation));
-    }
+    /// <summary>Returns how the file names begin for each copy that could not be opened.</summary>
+    public IEnumerable<string> ListDamagedCopies() => _paired
+        .SelectMany(stream => SpoolCopy.ListOthers(_parts.Disk, stream.Class, stream.Copies.Select(copy => copy.Incarnation)))
+        .Select(name => CopyPrefix + name);
 
     /// <summary>This machine has opened another stream.</summary>
     public void OnNewStream() => AddStreams();

@@ -22,12 +22,13 @@ public interface IPurgeable
 }
 
 /// <summary>Has a log delete its delivered events soon, also if few follow, and knows since when it has had its events.</summary>
-/// <remarks>A new file costs a snapshot, so the interval grows with that: purges write at most 1 KB per second.</remarks>
+/// <remarks>A new file costs a snapshot, so the interval grows with that: purges write 1 KB per second, or 64 on request.</remarks>
 /// <param name="log">The log.</param>
 /// <param name="intervalMilliseconds">The time from an event to the purge, for a log without a snapshot.</param>
 public sealed class PurgeSchedule(IPurgeable log, int intervalMilliseconds)
 {
     private const int MinIntervalMilliseconds = 1_000; // For requests, which a faulty core can repeat.
+    private const int RequestedBytesPerMillisecond = 64;
 
     private Instant? _due;
     private Instant? _began; // Of the purge that is in progress.
@@ -47,7 +48,8 @@ public sealed class PurgeSchedule(IPurgeable log, int intervalMilliseconds)
     {
         if (PurgedBefore >= before) return true;
         if (_began >= before) return false;
-        var earliest = (_began ?? PurgedBefore)?.PlusMilliseconds(MinIntervalMilliseconds);
+        var pause = MinIntervalMilliseconds + (log.SnapshotBytes / RequestedBytesPerMillisecond);
+        var earliest = (_began ?? PurgedBefore)?.PlusMilliseconds(pause);
         _due = Instant.Earlier(_due, earliest > now ? earliest : now);
         return false;
     }

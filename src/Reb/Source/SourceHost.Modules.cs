@@ -21,8 +21,9 @@ public sealed partial class SourceHost
     /// <inheritdoc cref="Spool.DeletedMarks" />
     public IReadOnlyList<SourceMark> DeletedMarks => _spool.DeletedMarks;
 
-    /// <summary>Deletes the files of other incarnations, such as damaged ones, which are never sent.</summary>
-    public void DeleteOtherSpools() => SpoolCopy.DeleteOthers(_parts.Disk, Incarnation.Stream.Class, [_spool.Incarnation]);
+    /// <summary>Returns how the file names begin for each spool that is neither sent nor deleted, because it is damaged.</summary>
+    public IEnumerable<string> ListDamagedSpools() =>
+        SpoolCopy.ListOthers(_parts.Disk, Incarnation.Stream.Class, [_spool.Incarnation, _spool.EndedIncarnation]);
 
     /// <summary>Returns the seq of a batch of this incarnation, given its number (<see cref="LastBatch"/>).</summary>
     public ulong SeqOf(ulong batch) => batch - _beforeSpool;

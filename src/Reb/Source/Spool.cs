@@ -14,8 +14,8 @@ namespace Massif.Reb.Source;
 /// </summary>
 /// <remarks>
 /// The incarnation is part of its file names and changes only when the spool is lost or damaged. Damaged files are counted and kept,
-/// so that an operator can examine them, until the next erasure. Unreleased batches are in memory up to
-/// <see cref="MemoryBytesMax"/>; others are read from the files.
+/// so that an operator can examine them. Unreleased batches are in memory up to <see cref="MemoryBytesMax"/>;
+/// others are read from the files.
 /// </remarks>
 internal sealed class Spool : IPurgeable
 {
@@ -70,7 +70,7 @@ internal sealed class Spool : IPurgeable
     private bool _hasHole;
     private long _fileWithMarks; // The newest file in which the scan found all marks.
     private ulong _moved; // So many batches came from the previous incarnation.
-    private (string Stream, ulong Incarnation)? _previous; // Its files go once this incarnation has a batch, and so counts.
+    private (string Stream, ulong Incarnation)? _previous; // It goes with the first batch of this one, or with a purge.
     private long _purgeBefore; // The files before this one are to be deleted.
 
     /// <summary>Opens the newest allowed incarnation if it is undamaged and had a batch. Otherwise creates a new one.</summary>
@@ -150,6 +150,9 @@ internal sealed class Spool : IPurgeable
     /// </summary>
     public ulong Incarnation { get; }
 
+    /// <summary>Gets the incarnation that has ended before this one, while its files remain; otherwise 0.</summary>
+    public ulong EndedIncarnation => _previous?.Incarnation ?? 0;
+
     /// <summary>Gets the damage of the previous incarnation; null if there was none.</summary>
     public string? Damage { get; }
 
@@ -177,7 +180,7 @@ internal sealed class Spool : IPurgeable
     /// <summary>Gets what deletes the released batches of the newest file.</summary>
     public PurgeSchedule Purges => field ??= new(this, PurgeMilliseconds);
 
-    bool IPurgeable.HasEvents => _newestHasBatches || OpenParts.Count > 0 || _log.Files > 1;
+    bool IPurgeable.HasEvents => _newestHasBatches || OpenParts.Count > 0 || _log.Files > 1 || _previous is not null;
 
     int IPurgeable.SnapshotBytes => Marks.Count * MarkList.MarkBytesMax;
 
@@ -203,6 +206,10 @@ internal sealed class Spool : IPurgeable
 
     /// <summary>Returns the name of a stream in the names of its files.</summary>
     public static string NameOf(StreamClass streamClass) => streamClass == StreamClass.Bulk ? "bulk" : "urgent";
+
+    /// <summary>Returns how the file names of an incarnation begin.</summary>
+    public static string NameOf(string stream, ulong incarnation) =>
+        string.Create(CultureInfo.InvariantCulture, $"{Prefix}{stream}_{incarnation:x16}");
 
     /// <summary>Returns whether a disk has a spool for a stream.</summary>
     public static bool Exists(IDisk disk, StreamClass streamClass) => NewestIncarnation(disk, NameOf(streamClass)) > 0;
@@ -283,12 +290,7 @@ internal sealed class Spool : IPurgeable
         IsFull = _log.TotalBytes >= _limits.Bytes || IsDiskBehind;
         // On a small file system, a full file without needed batches could otherwise keep the spool full for ever.
         if (IsFull && _index.IsEmpty) CloseFile();
-        if (_previous is var (stream, incarnation) && Newest > 0)
-        {
-            Delete(_disk, stream, incarnation);
-            _previous = null;
-        }
-
+        if (Newest > 0) DeletePrevious();
         if (_turnBytes == 0) return;
         _disk.Sync(++_syncs.Last);
         _tickets.Enqueue((_syncs.Last, Newest, _turnBytes));
@@ -342,6 +344,7 @@ internal sealed class Spool : IPurgeable
 
     void IPurgeable.BeginPurge()
     {
+        DeletePrevious(); // The turn that ended it has moved its undelivered batches here.
         CloseFile();
         Release(0);
         _purgeBefore = _log.NewestFile + (OpenParts.Count > 0 ? 1 : 0); // The batch of open parts begins the next file.
@@ -353,6 +356,12 @@ internal sealed class Spool : IPurgeable
         return _syncs.Last;
     }
 
+    private void DeletePrevious()
+    {
+        if (_previous is var (stream, incarnation)) Delete(_disk, stream, incarnation);
+        _previous = null;
+    }
+
     /// <summary>Begins a new file if the newest one has batches, but no open parts.</summary>
     private void CloseFile()
     {
@@ -362,9 +371,6 @@ internal sealed class Spool : IPurgeable
         _newestHasBatches = false;
         _turnBytes += ReachedLength;
     }
-
-    private static string NameOf(string stream, ulong incarnation) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Prefix}{stream}_{incarnation:x16}");
 
     private static ulong NewestIncarnation(IDisk disk, string stream) => IncarnationsOf(disk, stream) is [.., var newest] ? newest : 0;
 

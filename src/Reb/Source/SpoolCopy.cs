@@ -36,11 +36,11 @@ public sealed class SpoolCopy
 
     internal Spool Spool { get; }
 
-    /// <summary>Deletes the files of all incarnations of a stream but some.</summary>
-    public static void DeleteOthers(IDisk disk, StreamClass streamClass, IEnumerable<ulong> kept)
+    /// <summary>Returns how the file names begin for each incarnation of a stream that is not in use.</summary>
+    public static IEnumerable<string> ListOthers(IDisk disk, StreamClass streamClass, IEnumerable<ulong> used)
     {
         var name = Spool.NameOf(streamClass);
-        foreach (var incarnation in Spool.IncarnationsOf(disk, name).Except(kept)) Spool.Delete(disk, name, incarnation);
+        return Spool.IncarnationsOf(disk, name).Except(used).Select(incarnation => Spool.NameOf(name, incarnation));
     }
 
     /// <summary>Opens the copies of a stream that a disk has, oldest first.</summary>

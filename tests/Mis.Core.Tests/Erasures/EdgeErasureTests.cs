@@ -55,6 +55,16 @@ public sealed class EdgeErasureTests : IDisposable
     }
 
     [Fact]
+    public void The_files_of_damaged_spools_are_named_and_no_others()
+    {
+        WaitingFor(Redaction);
+        _edges.OnResponse(Edge, Purged with { IsPurged = false, DamagedSpools = ["/etc/", "pair_spool_bulk_00000000000000a1"] });
+        Assert.Equal(
+            "edge1 has damaged spools that may have copies (delete its files pair_spool_bulk_00000000000000a1*, and restart it)",
+            WaitingFor(Redaction));
+    }
+
+    [Fact]
     public void A_tenant_is_shown_only_its_own_nodes()
     {
         var core = new CoreErasure("core1", Hidden: Redaction) { Waiting = "edge1 does not respond; acme1 does not respond" };

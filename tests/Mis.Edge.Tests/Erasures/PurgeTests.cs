@@ -23,8 +23,6 @@ public sealed class PurgeTests
         edge.Send(0, Secret);
         edge.Pass(1_000);
         var first = Assert.Single(edge.Disk.Files, file => file.StartsWith("spool_bulk", StringComparison.Ordinal));
-        const string Damaged = "spool_bulk_0000000000000001-0000000000000001.log";
-        edge.Disk.Append(Damaged, Encoding.ASCII.GetBytes(Secret));
         Assert.NotEmpty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
 
         Assert.False(Request(edge, age: 0).IsPurged);
@@ -34,8 +32,36 @@ public sealed class PurgeTests
         edge.ReleaseAll();
 
         Assert.True(Request(edge, age: 2_000).IsPurged);
-        Assert.Empty(edge.Disk.Files.Intersect([first, Damaged]));
+        Assert.DoesNotContain(first, edge.Disk.Files);
         Assert.Empty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
+    }
+
+    [Fact]
+    public void A_damaged_spool_stays_and_is_named_until_a_person_deletes_it()
+    {
+        const string Damaged = "spool_bulk_0000000000000001-0000000000000001.log";
+        using var edge = new SharedEdge(level: FeatureLevels.Level5);
+        edge.Disk.Append(Damaged, Encoding.ASCII.GetBytes(Secret));
+        edge.Pass(1_000);
+        Request(edge, age: 0);
+        edge.Pass(2_000);
+        edge.ReleaseAll();
+
+        var response = Request(edge, age: 2_000);
+
+        Assert.Contains(Damaged, edge.Disk.Files);
+        Assert.Equal((false, "spool_bulk_0000000000000001"), (response.IsPurged, Assert.Single(response.DamagedSpools!)));
+        edge.Disk.Delete(Damaged);
+        Assert.True(Request(edge, age: 2_000).IsPurged);
+    }
+
+    [Fact]
+    public void An_edge_ignores_a_flood_of_requests()
+    {
+        using var edge = new SharedEdge(level: FeatureLevels.Level5);
+        var request = Encoding.UTF8.GetBytes(ApiJson.Write(new PurgeRequest(7, DomainTenant.DefaultName, 0)));
+        for (var i = 0; i < 100; i++) edge.Receive("core1", EnvelopeContent.PurgeRequest, request);
+        Assert.Equal(90, edge.Counters.Of("massif_frames_refused_total{reason=\"purge_rate\"}").Value);
     }
 
     [Fact]

@@ -235,6 +235,21 @@ public sealed class SpoolTests
     }
 
     [Fact]
+    public void An_ended_incarnation_is_purged_although_no_batch_follows()
+    {
+        var disk = new HostDisk();
+        var ended = Open(disk);
+        Append(ended, 1);
+        var next = new Spool(disk, "bulk", new(long.MaxValue, 5), new(ended.Incarnation, 6, _syncs), _counters);
+        next.Purges.EndTurn(default);
+        Assert.Equal([ended.Incarnation, next.Incarnation], Spool.IncarnationsOf(disk, "bulk"));
+
+        next.Purges.EndTurn(next.Purges.NextDeadline!.Value);
+
+        Assert.Equal([next.Incarnation], Spool.IncarnationsOf(disk, "bulk"));
+    }
+
+    [Fact]
     public void A_record_of_another_version_is_refused_with_what_to_do()
     {
         var disk = new HostDisk();
