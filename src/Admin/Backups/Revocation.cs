@@ -13,6 +13,9 @@ internal sealed record Revocation(DateTimeOffset Time, string Code, string Name,
     public const string UserSet = "user.set", UserRemoved = "user.removed", GroupSet = "group.set", GroupRemoved = "group.removed";
     public const string TokenRevoked = "token.revoked", InvitationRevoked = "fleet.revoked";
 
+    // A token that has ended with the access of its creator counts as revoked, also if the creator has that access again.
+    private const string TokenEnded = "token.ended", InvitationEnded = "token.agent_ended";
+
     /// <summary>Returns those of a decision. The history does not show whether a new role is lower than the one before.</summary>
     public static IEnumerable<Revocation> In(PastDecision decision) =>
         from change in decision.Details ?? []
@@ -20,12 +23,13 @@ internal sealed record Revocation(DateTimeOffset Time, string Code, string Name,
         {
             UserSet or UserRemoved => change["user"],
             GroupSet or GroupRemoved => change["group"],
-            TokenRevoked => change["name"],
+            TokenRevoked or TokenEnded or InvitationEnded => change["name"],
             InvitationRevoked => change["id"],
             _ => null,
         }
         where name is not null
-        select new Revocation(decision.Time, change.Code, name, change["role"], change["channels"]);
+        let code = change.Code switch { TokenEnded => TokenRevoked, InvitationEnded => InvitationRevoked, _ => change.Code }
+        select new Revocation(decision.Time, code, name, change["role"], change["channels"]);
 }
 
 /// <summary>The revocations of one decision, as a domain directory stores them.</summary>

@@ -43,7 +43,13 @@ internal sealed class SavedRevocations(DomainSession session)
             for (var attempt = 0; attempt < Attempts; attempt++)
             {
                 if (await cores.GetHistoryAsync(cancel) is { } history && history.Any(IsOwn) && await TryAddAsync(cores, history, cancel))
+                {
+                    // The provider's users create tokens in every tenant, which end with their access.
+                    if (tenant == DomainTenant.DefaultName && session.Domain.Has(Feature.Accounts))
+                        await AddEachAsync(session.Cores, session.Domain.PresentTenants().Where(one => !one.IsDefault), cancel);
                     return;
+                }
+
                 await Task.Delay(Pause, session.Time, cancel);
             }
 
@@ -63,8 +69,7 @@ internal sealed class SavedRevocations(DomainSession session)
     {
         try
         {
-            foreach (var cores in session.Domain.PresentTenants().Select(tenant => client.In(tenant.Name)))
-                await TryAddAsync(cores, await cores.GetHistoryAsync(cancel) ?? [], cancel);
+            await AddEachAsync(client, session.Domain.PresentTenants(), cancel);
             Prune();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -94,6 +99,12 @@ internal sealed class SavedRevocations(DomainSession session)
     // The names begin with the time.
     private List<string> ListFiles() =>
         Directory.Exists(_directory) ? [.. Directory.GetFiles(_directory, Pattern).Order(StringComparer.Ordinal)] : [];
+
+    private async Task AddEachAsync(VotingClient client, IEnumerable<DomainTenant> tenants, CancellationToken cancel)
+    {
+        foreach (var cores in tenants.Select(tenant => client.In(tenant.Name)))
+            await TryAddAsync(cores, await cores.GetHistoryAsync(cancel) ?? [], cancel);
+    }
 
     /// <summary>Returns false if the cores have not returned the table that goes with the history.</summary>
     private async Task<bool> TryAddAsync(VotingClient cores, IReadOnlyList<PastDecision> history, CancellationToken cancel)

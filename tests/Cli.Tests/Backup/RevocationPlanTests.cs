@@ -49,6 +49,17 @@ public sealed class RevocationPlanTests
         Assert.True(plan.Removes(Revocation.InvitationRevoked, Invitation));
     }
 
+    [Theory]
+    [InlineData(TokenKind.Query, Revocation.TokenRevoked)]
+    [InlineData(TokenKind.Agent, Revocation.InvitationRevoked)]
+    public void A_token_that_has_ended_is_revoked_although_its_creator_has_the_role_again(TokenKind kind, string code)
+    {
+        var ended = At(1, new TokenCreator(kind, "3f9a1c07b2e4", "console1/bob").DescribeEnd());
+        var again = At(2, Change.Of("user.set", ("user", "bob"), ("role", "administrator")));
+        Assert.True(Plan([ended, again], history: []).Removes(code, "3f9a1c07b2e4"));
+        Assert.False(Plan([ended, again], history: [ended]).Removes(code, "3f9a1c07b2e4"));
+    }
+
     [Fact]
     public void The_broker_loses_clients_old_passwords_and_rights_and_gains_none()
     {
