@@ -78,7 +78,8 @@ internal sealed class ErasureVotes(
         var tenant = ledger.Domain.TenantAt(erasure.Tenant)!;
         if (!earlier.HasAllFrom(tenant.Name, named.Position))
             earlier = _unpruned ??= await earlier.CompleteFromAsync(ledger.ReadChecked(), tenant.Name, named.Position, cancel);
-        var voter = new BatchVoter(named, tenant.Name, earlier) { Holds = holdsOf(erasure.Tenant) };
+        var holds = ledger.Domain.Has(Feature.WholeHolds) ? holdsOf(erasure.Tenant) : [];
+        var voter = new BatchVoter(named, tenant.Name, earlier) { Holds = holds };
         var (seal, batches) = await FindSealAsync(named.Position, cancel);
         var item = batches?.FirstOrDefault(batch => batch.Position == named.Position);
         if (item is null && batches is not null && seal.First <= named.Position) return voter.VoteOnNothing();
