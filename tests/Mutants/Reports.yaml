@@ -139,3 +139,10 @@
       find: '{ To: not null } addressed'
       replace: '{ To: "" } addressed'
   test: AgreedReportTests.Only_who_may_choose_the_recipients_replaces_or_removes_a_report_that_has_its_own
+
+- name: A report resumes when the name of its creator returns
+  patches:
+    - file: src/Replicated/Tokens/AgreedCreators.cs
+      find: 'Reports.StopOrphans();'
+      replace: ''
+  test: AgreedReportTests.From_level_5_a_report_stays_stopped_when_the_name_of_its_creator_returns

@@ -14,7 +14,7 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
 {
     private static readonly StateFormat Format = new StateFormat()
         .With<ReportState>("reports version")
-        .With<ScheduledReport>("definition creator began next dropped last_sent requested error steps")
+        .With<ScheduledReport>("definition creator began next dropped last_sent requested error steps stopped")
         .With<ReportStep>("at next dropped")
         .With<ReportDefinition>("name every minute format output dashboard search to filter columns")
         .With<ReportInterval>("day week month")
@@ -103,10 +103,22 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
     internal ScheduledReport? Find(string name) => Current.Reports.FirstOrDefault(report => report.Definition.Name == name);
 
     /// <summary>Returns why a report is not sent; null if it is. Its creator must still have the right to schedule it.</summary>
-    internal string? WhyStopped(ScheduledReport report) =>
-        MaySchedule(report.Creator, report.Definition)
-            ? WhyUnusable(report.Definition.Output)
-            : $"its creator {report.Creator} no longer has the right to schedule it; schedule it again";
+    internal string? WhyStopped(ScheduledReport report) => (MaySchedule(report.Creator, report.Definition), report.Stopped) switch
+    {
+        (false, _) => $"its creator {report.Creator} no longer has the right to schedule it; schedule it again",
+        (_, true) => $"it stopped when its creator {report.Creator} lost the right to schedule it; schedule it again",
+        _ => WhyUnusable(report.Definition.Output),
+    };
+
+    /// <summary>Returns the reports whose creator has lost that right, and that are not yet marked as stopped.</summary>
+    internal List<ScheduledReport> FindOrphans() =>
+        [.. Current.Reports.Where(report => report.Stopped is null && !MaySchedule(report.Creator, report.Definition))];
+
+    /// <summary>Marks them, so that they do not resume when somebody gets the creator's name.</summary>
+    internal void StopOrphans()
+    {
+        foreach (var report in FindOrphans()) Put(report with { Stopped = true });
+    }
 
     /// <summary>Returns a rejection if a change to a dashboard would send out what its signer could not schedule.</summary>
     internal Rejection? CheckEdit(string dashboard, string signer)

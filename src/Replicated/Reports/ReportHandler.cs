@@ -62,7 +62,8 @@ internal sealed class ReportHandler(DomainDescription domain, Authorizer authori
     // With the same interval, no period is repeated or left out. With another one, those that wait are dropped.
     private static ScheduledReport Replace(ScheduledReport? known, ReportDefinition definition, string creator, DateTimeOffset now)
     {
-        if (known?.Definition.Every == definition.Every) return known with { Definition = definition, Creator = creator, Error = null };
+        if (known?.Definition.Every == definition.Every)
+            return known with { Definition = definition, Creator = creator, Error = null, Stopped = null };
         var fresh = new ScheduledReport(definition, creator, now, definition.FirstEndAfter(now));
         if (known is null) return fresh;
         var waiting = Math.Max(0, known.Definition.Distance(known.Next, known.Definition.FirstEndAfter(now)));

@@ -26,10 +26,11 @@ public sealed record ReportStep(DateTimeOffset At, DateTimeOffset Next, long Dro
 /// <param name="Requested">The end of an extra period that somebody has asked for.</param>
 /// <param name="Error">The error of the last attempt.</param>
 /// <param name="Steps">Its last steps, oldest first, which a time reset can undo.</param>
+/// <param name="Stopped">True once its creator has lost the right to schedule it, from <see cref="Feature.Accounts"/> on.</param>
 public sealed record ScheduledReport(
     ReportDefinition Definition, string Creator, DateTimeOffset Began, DateTimeOffset Next, long Dropped = 0,
     DateTimeOffset? LastSent = null, DateTimeOffset? Requested = null, string? Error = null,
-    IReadOnlyList<ReportStep>? Steps = null)
+    IReadOnlyList<ReportStep>? Steps = null, bool? Stopped = null)
 {
     // The backlog after a jump of the clock, and 25 more periods until somebody resets the time.
     private const int MaxSteps = ReportApi.MaxBacklog + 25;

@@ -5,6 +5,7 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Fleet;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Modules;
+using Massif.Replicated.Reports;
 
 namespace Massif.Replicated.Tokens;
 
@@ -12,6 +13,7 @@ namespace Massif.Replicated.Tokens;
 /// <remarks>
 /// A review follows every decision and begins every cut, so a creator who returns revives nothing. It learns creators from the history,
 /// also those of tokens from before <see cref="Feature.Accounts"/>. A second review changes nothing, so a restored core may repeat one.
+/// It also stops the scheduled reports whose creator has lost the right to schedule them.
 /// </remarks>
 public sealed class AgreedCreators : StoredValue<TokenCreatorsResponse>, IOrderedApplication
 {
@@ -33,7 +35,10 @@ public sealed class AgreedCreators : StoredValue<TokenCreatorsResponse>, IOrdere
     /// <inheritdoc />
     /// <remarks>A new epoch can have removed a creator, and an idle domain has no cut.</remarks>
     public long? Deadline =>
-        _reviewed is null && FindAll() is var all && (all.Exists(HasLostAccess) || !all.SequenceEqual(Current.Creators)) ? 0 : null;
+        _reviewed is null && FindAll() is var all
+            && (all.Exists(HasLostAccess) || !all.SequenceEqual(Current.Creators) || Reports.FindOrphans().Count > 0) ? 0 : null;
+
+    private AgreedReports Reports => _state.Get<AgreedReports>();
 
     /// <summary>Returns whether a query token is about to end, because this epoch lacks its creator and has had no cut yet.</summary>
     public bool IsEnding(string token) =>
@@ -55,6 +60,7 @@ public sealed class AgreedCreators : StoredValue<TokenCreatorsResponse>, IOrdere
         if (!all[false].SequenceEqual(Current.Creators)) Current = new([.. all[false]], Current.Version + 1);
         EndQueryTokens([.. all[true].Where(one => one.Kind == TokenKind.Query)], time);
         EndAgentTokens([.. all[true].Where(one => one.Kind == TokenKind.Agent)], time);
+        Reports.StopOrphans();
         _reviewed = versions with { Tokens = _tokens.Current.Version + _fleet.Current.Version };
         if (!hasOtherUsers || !_state.Domain.Tenant.IsDefault) return;
         foreach (var tenant in _state.WithTenants.Skip(1)) tenant.Get<AgreedCreators>().Review(time);

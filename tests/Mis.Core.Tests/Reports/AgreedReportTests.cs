@@ -171,6 +171,25 @@ public sealed class AgreedReportTests
     }
 
     [Fact]
+    public void From_level_5_a_report_stays_stopped_when_the_name_of_its_creator_returns()
+    {
+        _rig = new(FeatureLevels.Level5) { Second = _rig.Second };
+        SetOutput("");
+        SetAnn(PersonRole.Analyst);
+        Assert.Null(Order(new(Daily), Ann));
+        MoveTo("2027-01-07 06:00");
+        _rig.SetUsers(new Person("root", PersonRole.Administrator));
+        SetAnn(PersonRole.Analyst);
+        Restart(FeatureLevels.Level5);
+        Assert.Null(Due);
+        Assert.Equal(Invalid, Order(new(Send: "daily")));
+
+        Assert.Null(Order(new(Daily), Ann));
+
+        Assert.NotNull(Due);
+    }
+
+    [Fact]
     public void Invalid_schedules_and_too_many_are_rejected()
     {
         ReportDefinition[] invalid =
@@ -197,10 +216,10 @@ public sealed class AgreedReportTests
         _rig.State.Posts!.Restore([]); // A reset begins an epoch, in which the times of earlier posts do not count.
     }
 
-    private void Restart()
+    private void Restart(int level = FeatureLevels.Level4)
     {
         var snapshot = _rig.Test.Snapshot();
-        _rig = new(FeatureLevels.Level4) { Second = _rig.Second };
+        _rig = new(level) { Second = _rig.Second };
         _rig.Test.Restore(snapshot);
     }
 
