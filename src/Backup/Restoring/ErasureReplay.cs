@@ -15,6 +15,10 @@ namespace Massif.Backup;
 /// <param name="states">The states with which it has begun again.</param>
 internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<ResumedState> states)
 {
+    /// <summary>What a user must do, because an <see cref="ErasureNote"/> lacks the <see cref="ErasedQuotes"/>.</summary>
+    public const string QuotesReturn = "A later erasure is not repeated for audit records and alarms that only quote the erased value. "
+        + "To erase those, run its massif erase command again, with the same query.";
+
     private const string Reason = "Repeated after a restore or recovery";
     private const long Second = 1_000_000_000;
 
@@ -77,6 +81,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         if (_later.Count > 0) await AddResentAsync(cancel);
         var isDone = true;
         foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
+        if (_due.Count > 0 && session.Domain.Has(Feature.ErasedNames)) session.Show(QuotesReturn);
         if (_unmatched.Count == 0) return isDone;
         session.Say($"WARNING: {BackupSummary.Count(_unmatched.Count, "event was", "events were")} erased after another restore "
             + "or recovery, and no seal shows whether the domain has them. Search for them, and erase them again.");
