@@ -6,12 +6,14 @@ namespace Massif.Admin;
 /// <summary>Reads the XML report of Greenbone (OpenVAS), as downloaded or as the response to <c>get_reports</c>.</summary>
 internal sealed class GreenboneReader
 {
-    /// <summary>A part of the title of the result that reports a login.</summary>
-    public const string LoginTitle = "Login Successful For Authenticated Checks";
-
     private readonly ScanReport _report = new("greenbone");
     private int _results;
     private bool _hasResults, _isDiscovery;
+
+    /// <summary>Returns whether the local checks ran. A login to Samba does not let those of a Linux host run.</summary>
+    /// <param name="shows">Tells whether the report shows that the login with a protocol succeeded (true) or failed (false).</param>
+    public static bool HasLogin(Func<string, bool, bool> shows) =>
+        shows("SSH", true) || shows("ESXi", true) || (shows("SMB", true) && !shows("SSH", false));
 
     public ScanReport Read(ScanXml xml)
     {
@@ -103,9 +105,8 @@ internal sealed class GreenboneReader
         host.Time = TimeOf(element.Child("end"));
         if (element.Child("start") != "" && element.Child("end") == "") host.SkipReason = ReportedHost.Unfinished;
         var details = element.Elements("detail").Select(detail => (Name: detail.Child("name"), Value: detail.Child("value"))).ToList();
-        // A login to Samba does not let the checks of a Linux host run.
-        host.HasLogin = details.Exists(one => one.Name is "Auth-SSH-Success" or "Auth-ESXi-Success")
-            || (details.Exists(one => one.Name == "Auth-SMB-Success") && !details.Exists(one => one.Name == "Auth-SSH-Failure"));
+        if (details.Count > 0)
+            host.NoteLogin(HasLogin((way, works) => details.Exists(one => one.Name == $"Auth-{way}-{(works ? "Success" : "Failure")}")));
         foreach (var (name, value) in details)
         {
             if (name == "hostname") host.AddName(value);

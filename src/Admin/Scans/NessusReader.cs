@@ -7,10 +7,19 @@ namespace Massif.Admin;
 /// <summary>Reads a <c>.nessus</c> file of version 2.</summary>
 internal sealed class NessusReader
 {
-    public const string PingPlugin = "10180", SummaryPlugin = "19506";
+    public const string PingPlugin = "10180";
+
+    private const string SummaryPlugin = "19506", LocalChecksPlugin = "117887";
+
+    // A login failed, there were no credentials, or the local checks did not run.
+    private static readonly string[] NoLoginPlugins = ["21745", "104410", "110723", "117886"];
+
+    // The range "default" has about 4,600 ports, which no report lists. Only the system ports and these common ones count as probed.
+    private static readonly int[] CommonPorts =
+        [1433, 1521, 1723, 2049, 3128, 3306, 3389, 5060, 5432, 5900, 8000, 8008, 8080, 8081, 8443, 8888, 9090, 9100, 10000];
 
     private static readonly string[] CvssVersions = ["cvss3", "cvss4", "cvss"];
-    private static readonly Regex PortRange = new(@"^Port range : ([0-9][0-9, -]*)\r?$", RegexOptions.Multiline);
+    private static readonly Regex PortRange = new(@"^Port range : ((?:default|[0-9, -])+)\r?$", RegexOptions.Multiline);
 
     private readonly ScanReport _report = new("nessus");
 
@@ -18,13 +27,16 @@ internal sealed class NessusReader
     public static bool Assesses(string plugin, string family) =>
         plugin is not (PingPlugin or SummaryPlugin) && family is not ("Port scanners" or "Settings" or "Policy Compliance");
 
-    /// <summary>Reads from the output of <see cref="SummaryPlugin"/> whether Nessus logged in, and which ports it probed.</summary>
-    public static void ReadSummary(ScanReport report, ReportedHost host, string output)
+    /// <summary>Reads from a result whether Nessus logged in, and which ports it probed.</summary>
+    public static void ReadScope(ScanReport report, ReportedHost host, string plugin, string output)
     {
-        host.HasLogin |= output.Mentions("Credentialed checks : yes");
+        if (plugin == LocalChecksPlugin || NoLoginPlugins.Contains(plugin)) host.NoteLogin(plugin == LocalChecksPlugin);
+        if (plugin != SummaryPlugin) return;
+        if (output.Mentions("Credentialed checks :")) host.NoteLogin(output.Mentions("Credentialed checks : yes"));
         if (report.Covers is not null || PortRange.Match(output) is not { Success: true } match) return;
         var ranges = match.Groups[1].Value.Split(',').Select(range => range.Split('-', StringSplitOptions.TrimEntries))
             .Select(ends => (First: PortOf(ends[0]), Last: PortOf(ends[^1]))).ToList();
+        if (match.Value.Mentions("default")) ranges.AddRange([(1, 1023), .. CommonPorts.Select(port => (port, port))]);
         report.Covers = (_, port) => ranges.Exists(range => range.First <= port && port <= range.Last);
     }
 
@@ -51,7 +63,7 @@ internal sealed class NessusReader
         host.Time = TimeOf(Tag("HOST_END_TIMESTAMP")) ?? TimeOf(Tag("HOST_END"));
         if (Tag("HOST_START") + Tag("HOST_START_TIMESTAMP") != "" && Tag("HOST_END") + Tag("HOST_END_TIMESTAMP") == "")
             host.SkipReason ??= ReportedHost.Unfinished;
-        host.HasLogin |= Tag("Credentialed_Scan").Mentions("true");
+        if (Tag("Credentialed_Scan") is not "" and var hasLogin) host.NoteLogin(hasLogin.Mentions("true"));
         if (Tag("policy-used").Mentions("discovery")) _report.MarkDiscovery(host);
 
         string Tag(string key) => tags.GetValueOrDefault(key, "");
@@ -67,7 +79,7 @@ internal sealed class NessusReader
         var at = (Protocol: item.Attr("protocol"), Port: isLocal ? 0 : PortOf(item.Attr("port")));
         _report.AddPort(host, at.Protocol, at.Port, item.Attr("svc_name"));
         if (plugin == PingPlugin && item.Child("plugin_output").Mentions("as dead")) host.SkipReason = ReportedHost.Down;
-        if (plugin == SummaryPlugin) ReadSummary(_report, host, item.Element("plugin_output")?.Value ?? "");
+        ReadScope(_report, host, plugin, item.Element("plugin_output")?.Value ?? "");
         host.IsAssessed |= Assesses(plugin, family);
         if (family == "Policy Compliance" || item.Attr("severity") == "0")
         {

@@ -44,7 +44,8 @@ internal sealed class NmapReader
         if (VulnArgument.IsMatch(arguments) && _report.Hosts.Any(host => host is { IsAssessed: false, Findings.Count: 0 }))
             _report.Warnings.Add("hosts without a conclusive script result count as port scans, and their earlier findings stay");
         _report.Covers = (protocol, port) => _probed.GetValueOrDefault(protocol)?[port] == true;
-        _report.Rechecks = (scan, old) => _answers.Contains((_report.Host(scan.Host), (old.Protocol, old.Port), old.Vulnerability.Title));
+        _report.Rechecks = (scan, old) => _report.IsClosed(_report.Host(scan.Host), old)
+            || _answers.Contains((_report.Host(scan.Host), (old.Protocol, old.Port), old.Vulnerability.Title));
         return _report;
     }
 

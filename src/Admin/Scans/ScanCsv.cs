@@ -14,12 +14,16 @@ internal sealed class ScanCsv(string scanner)
     // The products spell "CVSS v3.0 Base Score" in five ways.
     private static readonly Regex Noise = new("^definition(?!severity)|^asset(display)?(?=ip|fqdn|host)|(?<=cvss)v(?=[234])|0|base|score");
     private static readonly string[] CvssVersions = ["cvss3", "cvss4", "cvss2", "cvss"];
+    private static readonly string[] TypeColumns = ["plugintype", "checktype", "type"];
+    private static readonly char[] CveSeparators = [',', ';', ' ', '\n', '"'];
+    private static readonly Regex LoginTitle = new(@"(SSH|ESXi|SMB|SNMP) Login (Successful|Failed) For Authenticated Checks");
 
     private readonly ScanReport _report = new(scanner);
     private readonly Dictionary<string, int> _columns = [];
 
     // Nessus repeats a finding for each of its CVEs.
     private readonly Dictionary<(ReportedHost Host, (string, int) At, Vulnerability Flaw, string Fix), List<string>> _findings = [];
+    private readonly HashSet<(ReportedHost Host, string Protocol, bool HasSucceeded)> _logins = [];
     private string[] _cells = [];
 
     /// <summary>Returns null if the text is something else.</summary>
@@ -38,7 +42,9 @@ internal sealed class ScanCsv(string scanner)
         }
 
         foreach (var ((host, at, flaw, fix), cves) in _findings)
-            _report.AddFinding(host, at, flaw, cves.SelectMany(cell => cell.Split(',', ';', ' ', '\n', '"')), fix);
+            _report.AddFinding(host, at, flaw, cves.SelectMany(cell => cell.Split(CveSeparators)), fix);
+        foreach (var (host, _, _) in _logins)
+            host.NoteLogin(GreenboneReader.HasLogin((way, works) => _logins.Contains((host, way, works))));
         _report.Warnings.Add("CSV does not show whether the scan finished or the export was filtered; prefer the XML report");
         if (_findings.Keys.Any(one => one.Flaw.Vector == ""))
             _report.Warnings.Add("findings without a CVSS vector can count as a way into their host");
@@ -49,6 +55,7 @@ internal sealed class ScanCsv(string scanner)
     {
         foreach (var (i, title) in _cells.Index().Where(one => one.Item != "id")) // That is the finding's own, beside definition.id.
             _columns.TryAdd(Noise.Replace(IndicatorColumn.NameOf(title), ""), i);
+        _report.HasLocalChecksOnSmb = scanner == "nessus" && !TypeColumns.Any(_columns.ContainsKey);
     }
 
     private void ReadRow(int line)
@@ -62,9 +69,10 @@ internal sealed class ScanCsv(string scanner)
         var (risk, port) = (Cell("risk", "severity", "riskfactor", "definitionseverity").ToUpperInvariant(), Cell("port"));
         if (port != "" && PortOf(port) != NumberOf(port)) _report.Skip("invalid port numbers");
         var isFixed = Cell("vulnerabilitystate", "state").Mentions("fixed");
-        var isLocal = Cell("plugintype", "checktype", "type").Mentions("local") || title.Mentions("netstat");
+        var isLocal = Cell(TypeColumns).Mentions("local") || title.Mentions("netstat");
         var at = (Protocol: Cell("portprotocol", "protocol").ToLowerInvariant(), Port: isLocal || isFixed ? 0 : PortOf(port));
         _report.AddPort(host, at.Protocol, at.Port, Cell("service"));
+        if (isFixed) AddFixed(host, id, at.Protocol, PortOf(port));
 
         var version = Array.Find(CvssVersions, one => Cell($"{one}vector") != "") ?? Array.Find(CvssVersions, one => Cell(one) != "");
         var (vector, score) = (Clean(Cell($"{version}vector")), NumberOf(Cell(version ?? "cvss").Replace(',', '.')));
@@ -80,8 +88,9 @@ internal sealed class ScanCsv(string scanner)
         };
         var output = Cell("pluginoutput", "plugintext", "output");
         if (id == NessusReader.PingPlugin && output.Mentions("as dead")) host.SkipReason = ReportedHost.Down;
-        if (id == NessusReader.SummaryPlugin) NessusReader.ReadSummary(_report, host, output);
-        host.HasLogin |= title.Mentions(GreenboneReader.LoginTitle);
+        NessusReader.ReadScope(_report, host, id, output);
+        if (LoginTitle.Match(title) is { Success: true, Groups: var login })
+            _logins.Add((host, login[1].Value, login[2].Value == "Successful"));
         if (risk == "ERROR") host.FailedChecks.Add(Clean(title, ScanReport.TitleMax));
         host.IsAssessed |= skipped != "compliance results" && !title.Mentions("scanner")
             && NessusReader.Assesses(id, Cell("pluginfamily", "family"));
@@ -98,6 +107,13 @@ internal sealed class ScanCsv(string scanner)
         var key = (host, at, new Vulnerability($"{scanner}:{id}", title, vector, score), fix);
         _findings.TryAdd(key, []);
         _findings[key].Add(FirstOf(Cell("cve", "cves"), id));
+    }
+
+    /// <summary>The finding is stored under one of its CVEs or its plugin, and without a port if it was known to be local.</summary>
+    private void AddFixed(ReportedHost host, string plugin, string protocol, int port)
+    {
+        foreach (var id in Cell("cve", "cves").ToUpperInvariant().Split(CveSeparators).Append($"{scanner}:{plugin}"))
+            host.Fixed.UnionWith([(id, protocol, port), (id, "", 0)]);
     }
 
     /// <summary>Returns the first of these columns that has a value.</summary>

@@ -43,8 +43,11 @@ internal sealed class ScanReport(string scanner)
     /// <summary>Gets or sets the test for whether a protocol and port were probed; null if the report does not say.</summary>
     public Func<string, int, bool>? Covers { get; set; }
 
-    /// <summary>Gets or sets the test for whether the check behind an earlier finding answered; null if the report does not say.</summary>
+    /// <summary>Gets or sets the test for whether an earlier finding was checked again; null if the report does not say.</summary>
     public Func<HostScan, Analysis.Inventory.Finding, bool>? Rechecks { get; set; }
+
+    /// <summary>Gets or sets whether local checks of Windows have the SMB port of the login, like remote ones.</summary>
+    public bool HasLocalChecksOnSmb { get; set; }
 
     public bool IsExact => !Skipped.Keys.Except(Harmless).Any();
 
@@ -142,7 +145,9 @@ internal sealed class ScanReport(string scanner)
             if (time > latest) throw new FormatException($"it is dated in the future ({time:u}); check the scanner's clock");
             OpenPort[] ports = [.. host.Ports.Select(port => new OpenPort(port.Key.Protocol, port.Key.Number, port.Value))];
             var isAssessed = host.IsAssessed || host.Findings.Count > 0;
-            Scans.Add(new(host.Address, host.Names, zone, scanner, time, isAssessed, ports, [.. host.Findings]) { Target = host.Target });
+            var findings = host.Findings
+                .Select(one => CanBeLocal(one) ? one with { Vulnerability = StoredLogin.With(one.Vulnerability, host.Login) } : one);
+            Scans.Add(new(host.Address, host.Names, zone, scanner, time, isAssessed, ports, [.. findings]) { Target = host.Target });
         }
 
         if (Scans.Count == 0)
@@ -154,16 +159,25 @@ internal sealed class ScanReport(string scanner)
             Warnings.Add("the report has no findings, so its hosts count as clean; a scan without vulnerability checks needs --ports-only");
     }
 
+    /// <summary>Returns whether the port of an earlier finding was probed and is no longer open.</summary>
+    public bool IsClosed(ReportedHost host, Analysis.Inventory.Finding old) =>
+        old.Port != 0 && Covers?.Invoke(old.Protocol, old.Port) != false && !host.Ports.ContainsKey((old.Protocol, old.Port));
+
     private static FormatException TooMuch() => new("it has more hosts or findings than the inventory can hold");
 
     /// <summary>Returns whether a scanner that lists only positive results has run the check behind an earlier finding again.</summary>
-    /// <remarks>The inventory does not record which findings needed a login. Those that did have no port.</remarks>
+    /// <remarks>A check that can be local counts only if the report shows as much of a login as the one that had the finding.</remarks>
     private bool HasRechecked(HostScan scan, Analysis.Inventory.Finding old)
     {
-        var host = Host(scan.Host);
-        var hasRun = old.Port == 0 ? host.HasLogin : Covers?.Invoke(old.Protocol, old.Port) != false;
-        return (hasRun && !host.FailedChecks.Contains(old.Vulnerability.Title)) || host.IsFoundAgain(old);
+        var (host, login) = (Host(scan.Host), StoredLogin.Of(old.Vulnerability));
+        if (host.IsFoundAgain(old) || host.IsFixed(old)) return true;
+        if ((CanBeLocal(old) || login == ScanLogin.Succeeded) && host.Login < login) return false;
+        var isReached = old.Port == 0 || host.Ports.ContainsKey((old.Protocol, old.Port));
+        return isReached ? !host.FailedChecks.Contains(old.Vulnerability.Title) : IsClosed(host, old);
     }
+
+    private bool CanBeLocal(Analysis.Inventory.Finding finding) =>
+        finding.Port == 0 || (HasLocalChecksOnSmb && finding is { Protocol: "tcp", Port: 139 or 445 });
 }
 
 /// <summary>A host while its report is being read.</summary>
@@ -190,8 +204,10 @@ internal sealed class ReportedHost(IpAddress? address)
     /// <summary>Gets or sets whether vulnerability checks ran, so that having no findings means something.</summary>
     public bool IsAssessed { get; set; }
 
-    /// <summary>Gets or sets whether the report shows that the scanner logged in, so that its local checks ran.</summary>
-    public bool HasLogin { get; set; }
+    public ScanLogin Login { get; set; }
+
+    /// <summary>Gets the findings that the report lists as fixed, under each of their IDs.</summary>
+    public HashSet<(string Id, string Protocol, int Port)> Fixed { get; } = [];
 
     /// <summary>Gets the titles of the checks that failed or timed out.</summary>
     public HashSet<string> FailedChecks { get; } = [];
@@ -204,6 +220,13 @@ internal sealed class ReportedHost(IpAddress? address)
     public bool IsFoundAgain(Analysis.Inventory.Finding old) =>
         (_found ??= [.. Findings.Select(one => (one.Vulnerability.Id, one.Protocol, one.Port))])
         .Contains((old.Vulnerability.Id, old.Protocol, old.Port));
+
+    /// <summary>Returns whether the report lists an earlier finding as fixed.</summary>
+    public bool IsFixed(Analysis.Inventory.Finding old) => Fixed.Contains((old.Vulnerability.Id, old.Protocol, old.Port));
+
+    /// <summary>Notes a statement about the login. One success outweighs the failures of other credentials.</summary>
+    public void NoteLogin(bool hasSucceeded) =>
+        Login = hasSucceeded || Login == ScanLogin.Succeeded ? ScanLogin.Succeeded : ScanLogin.None;
 
     public void AddName(string name)
     {

@@ -39,7 +39,7 @@ public sealed class ScanPlan(ScanTable table)
     /// <summary>Adds or replaces the scan of a host.</summary>
     /// <param name="scan">The scan.</param>
     /// <param name="covers">Tells whether a protocol and port were probed; earlier results for others are kept. Null for all.</param>
-    /// <param name="rechecks">With <paramref name="covers"/>: tells whether the check behind an earlier finding answered again.</param>
+    /// <param name="rechecks">With <paramref name="covers"/>: tells which earlier findings go; null for those on closed ports.</param>
     /// <exception cref="FormatException">The scan does not fit into a decision.</exception>
     public ScanOutcome Add(HostScan scan, Func<string, int, bool>? covers = null, Func<HostScan, Finding, bool>? rechecks = null)
     {
@@ -124,7 +124,7 @@ public sealed class ScanPlan(ScanTable table)
         var (same, other) = (table.Previous(scan), table.Previous(scan with { IsAssessed = !scan.IsAssessed }));
         var latest = new[] { same, other }.Where(one => one?.Time <= scan.Time).MaxBy(one => one!.Time);
         var ports = latest?.Ports.Where(port => !covers(port.Protocol, port.Number)) ?? [];
-        var findings = same?.Findings.Where(finding => !IsClosed(finding) && rechecks?.Invoke(scan, finding) != true) ?? [];
+        var findings = same?.Findings.Where(finding => !(rechecks?.Invoke(scan, finding) ?? IsClosed(finding))) ?? [];
         return scan with
         {
             Ports = [.. scan.Ports.UnionBy(ports, port => (port.Protocol, port.Number))],

@@ -7,6 +7,7 @@ public sealed class ScanEvidenceTests : IDisposable
 {
     private const string Finished = "<runstats><finished/></runstats>", Failed = "<script id='a' output='ERROR: failed'/>";
     private const string Vulners = "<script id='vulners' output='CVE-2024-0001 9.8'/>";
+    private const string Login = "19506,None,0,Credentialed checks : yes,", NoLogin = "19506,None,0,Credentialed checks : no,";
 
     private readonly TemporaryDirectory _directory = new();
     private ScanTable _table = ScanTable.Empty;
@@ -63,6 +64,53 @@ public sealed class ScanEvidenceTests : IDisposable
             """;
     }
 
+    [Theory]
+    [InlineData(Login, NoLogin, 2)]
+    [InlineData(Login, "", 2)]
+    [InlineData("", NoLogin, 2)]
+    [InlineData("", "21745,None,0,,", 2)]
+    [InlineData(Login, Login, 0)]
+    [InlineData(NoLogin, NoLogin, 0)]
+    [InlineData("", "", 0)]
+    [InlineData(Login, "1,High,445,,Fixed", 1)]
+    [InlineData(Login, "2,High,0,,Fixed", 1)]
+    public void A_Nessus_CSV_keeps_local_findings_if_it_shows_less_of_a_login_than_before(string before, string after, int kept)
+    {
+        Import(NessusCsv(1, before, "1,High,445,,", "2,High,0,,"));
+        Import(NessusCsv(2, after, "3,None,80,,"));
+        Assert.Equal(kept, _table.ReadScans().Single().Findings.Count);
+        Assert.All(_table.ReadScans().Single().Findings, finding => Assert.Empty(finding.Vulnerability.OtherCves));
+    }
+
+    [Theory]
+    [InlineData("default", "3,None,80,,", "kept 1, removed nessus:1")]
+    [InlineData("default", "3,None,47123,,", "kept 0, removed nessus:1 nessus:2")]
+    [InlineData("default,47000-48000", "3,None,80,,", "kept 0, removed nessus:1 nessus:2")]
+    [InlineData("all", "3,None,80,,", "kept 0, removed nessus:1 nessus:2")]
+    public void The_default_range_of_Nessus_has_only_common_ports(string range, string row, string expected)
+    {
+        Import(NessusCsv(1, "1,High,3389,,", "2,High,47123,,"));
+        Assert.Equal(expected, Import(NessusCsv(2, $"19506,None,0,\"Port range : {range}\",", row)));
+    }
+
+    [Theory]
+    [InlineData(0, "SSH Login Successful")]
+    [InlineData(0, "VMware ESXi Login Successful")]
+    [InlineData(0, "SMB Login Successful")]
+    [InlineData(1, "SNMP Login Successful")]
+    [InlineData(1, "SMB Login Successful", "SSH Login Failed")]
+    public void A_Greenbone_CSV_needs_the_login_that_package_checks_use(int kept, params string[] logins)
+    {
+        Import(Csv(1, [Row("SSH Login Successful"), "7,High,sudo,2"]));
+        Import(Csv(2, logins.Select(Row)));
+        Assert.Equal(kept, _table.ReadScans().Single().Findings.Count);
+
+        static string Row(string login) => $"0,Log,{login} For Authenticated Checks,1";
+
+        static string Csv(int day, IEnumerable<string> rows) =>
+            "IP,Timestamp,CVSS,Severity,NVT Name,NVT OID\n" + string.Concat(rows.Select(row => $"10.0.0.1,2025-06-0{day},{row}\n"));
+    }
+
     [Fact]
     public void A_host_with_a_failed_script_is_not_clean() =>
         Assert.False(Read(Nmap(Failed + Verdict("b", "NOT VULNERABLE"))).Scans[0].IsAssessed);
@@ -113,6 +161,9 @@ public sealed class ScanEvidenceTests : IDisposable
         <NessusClientData_v2><Report><ReportHost name="a"><HostProperties><tag name="policy-used">{policy}</tag></HostProperties>
         <ReportItem severity="{severity}"/></ReportHost></Report></NessusClientData_v2>
         """;
+
+    private static string NessusCsv(int day, params string[] rows) => "Host,Host End,Protocol,Plugin ID,Risk,Port,Plugin Output,State\n"
+        + string.Concat(rows.Where(row => row != "").Select(row => $"10.0.0.1,2025-06-0{day},tcp,{row}\n"));
 
     private static string Trivy(string name, string type) => $$"""
         {"SchemaVersion": 2, "ArtifactName": "{{name}}", "ArtifactType": "{{type}}",
