@@ -20,6 +20,9 @@ internal static class ArchiveNames
     /// <summary>Returns the log of which a file can be a rotated copy: <c>app.log</c> for <c>app.log.2.gz</c> and for itself.</summary>
     public static string LogOf(string path) => Rotation.Replace(PlainOf(path), "$2");
 
+    /// <summary>Returns how the paths of a log and all its copies begin: <c>app</c> for <c>app.log.2.gz</c>.</summary>
+    public static string StemOf(string path) => Path.ChangeExtension(LogOf(path), null);
+
     /// <summary>Returns the files of each log that has compressed ones, oldest first.</summary>
     public static IEnumerable<FollowedFile[]> Histories(IReadOnlyList<FollowedFile> files)
     {

@@ -16,7 +16,9 @@ namespace Massif.Mis.Edge.Inputs.Files;
 /// <param name="context">The input.</param>
 /// <param name="origins">Those of the input.</param>
 /// <param name="texts">Those that the input has read.</param>
-internal sealed class ArchiveReader(FilesOptions options, InputContext context, InputOrigins origins, ReadTexts texts) : IDisposable
+/// <param name="losses">Those of the input.</param>
+internal sealed class ArchiveReader(FilesOptions options, InputContext context, InputOrigins origins, ReadTexts texts, FileLosses losses)
+    : IDisposable
 {
     private FollowedFile? _file;
     private FileRange? _range;
@@ -107,7 +109,8 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
     private ReadResult Scan(FollowedFile file, CopyScan scan)
     {
         if (!scan.Continue()) return ReadResult.More;
-        var isCopy = scan.End.Offset > 0 ? texts.Covers(file, scan.End) : !scan.IsBroken || IsBeingCompressed(file);
+        losses.Cancel(file.Path, scan.Fitting);
+        var isCopy = scan.End.Offset > 0 ? WasRead(file, scan) : !scan.IsBroken || IsBeingCompressed(file);
         if (isCopy && scan.IsBroken && IsBeingCompressed(file)) return ReadResult.AtEnd; // It is compared again when it has grown.
         if (isCopy && !scan.IsBroken)
         {
@@ -121,6 +124,10 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
         OpenLines(file, isCopy ? scan.End with { Skips = true } : scan.Known.Offset > 0 ? scan.Known : null);
         return ReadResult.More;
     }
+
+    /// <summary>A text that continues a known one has new lines, even if it begins like a longer one.</summary>
+    private bool WasRead(FollowedFile file, CopyScan scan) => texts.Covers(file, scan.End)
+        || (scan.Known.Offset == 0 && texts.IsShortCopy(ArchiveNames.PlainOf(file.Path), scan.End.Offset, scan.Beginning));
 
     private static bool IsBeingCompressed(FollowedFile file) =>
         ArchiveNames.PlainOf(file.Path) is var plain && plain != file.Path && File.Exists(plain);

@@ -12,10 +12,18 @@ internal sealed class CopyScan(Stream text, IEnumerable<FilePosition> known) : I
 
     private readonly Queue<FilePosition> _known = new(known.Where(one => one.Offset > 0).OrderBy(one => one.Offset));
     private readonly byte[] _buffer = new byte[FilePosition.MarkedBytesMax + ReadBytes]; // It begins with the last bytes of the text.
+    private readonly byte[] _beginning = new byte[TextBeginning.BytesMax];
+    private readonly List<FilePosition> _fitting = [];
     private long _length;
 
+    /// <summary>Gets the positions that fit the text.</summary>
+    public IReadOnlyList<FilePosition> Fitting => _fitting;
+
+    /// <summary>Gets the <see cref="TextBeginning"/>.</summary>
+    public string Beginning => TextBeginning.Of(_beginning.AsSpan(0, (int)Math.Min(_length, _beginning.Length)));
+
     /// <summary>Gets the last of the positions that fits the text; the start if none does.</summary>
-    public FilePosition Known { get; private set; } = FilePosition.Start;
+    public FilePosition Known => _fitting.LastOrDefault(FilePosition.Start);
 
     /// <summary>Gets the end of the text so far.</summary>
     public FilePosition End => new(_length, FilePosition.MarkOf(_buffer.AsSpan(0, FilePosition.MarkedAt(_length))), Skips: false);
@@ -45,10 +53,12 @@ internal sealed class CopyScan(Stream text, IEnumerable<FilePosition> known) : I
         var kept = FilePosition.MarkedAt(_length);
         var read = text.Read(_buffer, kept, ReadBytes);
         var (start, bytes) = (_length - kept, _buffer.AsMemory(0, kept + read));
+        var unfilled = _beginning.AsSpan((int)Math.Min(_length, _beginning.Length));
+        _buffer.AsSpan(kept, Math.Min(read, unfilled.Length)).CopyTo(unfilled);
         _length += read;
         while (_known.TryPeek(out var next) && next.Offset <= _length)
         {
-            if (FilePosition.MarkOf(bytes.Span[..(int)(next.Offset - start)][^next.MarkedBytes..]) == next.Mark) Known = next;
+            if (FilePosition.MarkOf(bytes.Span[..(int)(next.Offset - start)][^next.MarkedBytes..]) == next.Mark) _fitting.Add(next);
             _known.Dequeue();
         }
 

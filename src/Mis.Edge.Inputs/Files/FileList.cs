@@ -1,6 +1,5 @@
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
-using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Inputs.Files;
 
@@ -32,6 +31,9 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>Gets the texts that were read.</summary>
     public ReadTexts Texts => field ??= new(_files.Values, context.FileGuard);
 
+    /// <summary>Gets the reporter of lost lines.</summary>
+    public FileLosses Losses { get; } = new(options.Name, context);
+
     /// <summary>Gets the paths that are not read.</summary>
     public RefusedFiles Refused { get; } = new(options.Name, context.Logger);
 
@@ -46,6 +48,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             var file = new FollowedFile(one.Path, new(one.Device, one.Inode))
             {
                 Position = one.Position,
+                Beginning = one.Beginning,
                 Origin = one.Origin is { } origin ? new(origin) : FileOrigin.Named(one.Path).Next(new(one.Device, one.Inode)),
                 Length = one.Position.Offset,
                 Modified = one.Modified,
@@ -60,6 +63,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         }
 
         foreach (var text in saved.Former ?? []) Texts.Add(text);
+        Losses.Pending.AddRange(saved.Losses ?? []);
         (_isOrdered, _knowsFormerTexts) = (false, saved.Former is not null);
     }
 
@@ -70,8 +74,8 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         foreach (var file in isSpent[true]) Texts.Add(file);
         var files = isSpent[false].Select(file => new SavedFile(
             file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target,
-            file.Owner, file.Origin.Name));
-        return new(SavedFiles.Current, [.. files], Texts.Former);
+            file.Owner, file.Origin.Name, file.Beginning));
+        return new(SavedFiles.Current, [.. files], Texts.Former, [.. Losses.Pending]);
     }
 
     /// <summary>Looks which files there are.</summary>
@@ -96,6 +100,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             if (file is { IsRemoved: false, Previous: { } previous }) AddBetween(previous, previous.Modified, file);
         foreach (var history in ArchiveNames.Histories(added))
             for (var i = 1; i < history.Length; i++) history[i].Previous ??= history[i - 1];
+        HasMoved |= Losses.ReportDue(_files.Values);
         var spent = _files.Values.Count(IsSpent);
         (HasMoved, _spent, _knowsFormerTexts) = (HasMoved || spent != _spent || !_knowsFormerTexts, spent, true);
     }
@@ -107,10 +112,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     {
         var rest = file.Position.Offset == 0 ? null : FindCopy(file); // Every file would fit at offset 0.
         if (rest is null && !file.IsDone) CountLoss(file, "was truncated or overwritten");
-        Texts.Add(file);
+        Texts.AddTruncated(file);
         if (rest?.Previous == file) rest = null;
         file.PassOriginTo(rest?.Position == file.Position ? rest : null);
-        (file.Position, file.Exhausted, HasMoved) = (FilePosition.Start, null, true);
+        (file.Position, file.Beginning, file.Exhausted, HasMoved) = (FilePosition.Start, null, null, true);
         AddBetween(rest, file.Modified, file);
     }
 
@@ -175,7 +180,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         var isOld = ArchiveNames.HasExtension(path) && !ArchiveNames.HasExtension(pattern);
         var mayBeCopy = isOld && !_knowsFormerTexts;
         if (mayBeCopy) Refused.TellPossibleCopy(path);
-        if (!isFirst && !mayBeCopy) ContinueOther(file);
+        if (!isFirst && !mayBeCopy) ContinueOther(file, status);
         else if ((mayBeCopy || options.From == FirstRead.End) && TryOpen(file, path))
             file.Position = FilePosition.At(file.Handle!, status.Length);
         if (isOld && isFirst) file.Facts = file.Facts! with { IsBacklog = true }; // Else months of failed logins would count as one attack.
@@ -247,6 +252,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             var next = New(log.Path, log.Pattern, status);
             next.Previous = previous;
             if (!TryOpen(next, path)) continue;
+            next.Position = Texts.EndOfShortCopy(path, status) ?? next.Position;
             _files.Add(next.Identity, next);
             previous = next;
         }
@@ -257,7 +263,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>
     /// A new file can have the contents of another one: as its copy, or as the same file after its file system has got another number.
     /// </summary>
-    private void ContinueOther(FollowedFile file)
+    private void ContinueOther(FollowedFile file, in FileStatus status)
     {
         foreach (var other in _files.Values)
         {
@@ -274,7 +280,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             file.Position = FilePosition.Start;
         }
 
-        if (file.Position == FilePosition.Start) file.Position = Texts.PositionIn(file);
+        if (file.Position == FilePosition.Start) file.Position = Texts.EndOfShortCopy(file.Path, status) ?? Texts.PositionIn(file);
         file.Previous = _files.Values.Where(other => other.Path == file.Path).MaxBy(other => other.Modified);
     }
 
@@ -336,8 +342,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     {
         // Everything in it was read. That is known only for a short time: while the input waits for the spool, it looks at no file.
         if (file.Exhausted?.Length <= file.Position.Offset && context.Time.GetElapsedTime(file.ExhaustedAt) < KnowsEnd) return;
-        context.Gaps.Add(InputGap.OfFile(file.Path, $"it {change} after being read up to byte {file.Position.Offset}"));
-        LogLoss(context.Logger, options.Name, file.Path, change, file.Position.Offset);
+        Losses.Add(new(file.Path, change, file.Position), Neighbours(file));
     }
 
     /// <summary>Returns the copy of a file, which is followed from the position in the file. Null if there is none.</summary>
@@ -394,9 +399,4 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private static IEnumerable<string> Targets(FollowedFile file) => file.Target is { } target
         ? FilePattern.Entries(Path.GetDirectoryName(target) ?? "/").Where(path => RotatedName.IsOf(target, path))
         : [];
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Input}: {File} {Change}. Data written after byte {Offset} may be lost")]
-    private static partial void LogLoss(ILogger logger, string input, string file, string change, long offset);
 }

@@ -77,6 +77,7 @@ internal sealed record ArchivePosition(long Messages, string Mark)
 /// <param name="Target">Where the links in its path led; null if there were none.</param>
 /// <param name="Owner">The number of its user; null if it is not known.</param>
 /// <param name="Origin">The <see cref="FileOrigin.Name"/> of its messages; null in the position of a release without marks.</param>
+/// <param name="Beginning">The <see cref="FollowedFile.Beginning"/>.</param>
 internal sealed record SavedFile(
     string Path,
     ulong Device,
@@ -87,13 +88,16 @@ internal sealed record SavedFile(
     DateTimeOffset? Missing,
     string? Target = null,
     uint? Owner = null,
-    string? Origin = null);
+    string? Origin = null,
+    string? Beginning = null);
 
 /// <summary>The saved position of the input.</summary>
 /// <param name="Version">The version of this form.</param>
 /// <param name="Files">All files.</param>
 /// <param name="Former">The <see cref="ReadTexts.Former"/>; null in the position of a release that did not keep them.</param>
-internal sealed record SavedFiles(int Version, IReadOnlyList<SavedFile> Files, IReadOnlyList<ReadText>? Former = null)
+/// <param name="Losses">The <see cref="FileLosses.Pending"/>.</param>
+internal sealed record SavedFiles(
+    int Version, IReadOnlyList<SavedFile> Files, IReadOnlyList<ReadText>? Former = null, IReadOnlyList<FileLoss>? Losses = null)
 {
     /// <summary>The present version.</summary>
     public const int Current = 1;

@@ -47,7 +47,7 @@ internal sealed partial class FilesInput : IInput
     {
         (_options, _context, _origins) = (options, context, new(options.Name, context));
         (_files, _saver) = (new(options, context), new(context));
-        (_reader, _archives) = (new(options, context, _origins), new(options, context, _origins, _files.Texts));
+        (_reader, _archives) = (new(options, context, _origins), new(options, context, _origins, _files.Texts, _files.Losses));
     }
 
     public IReadOnlyList<InputCounter> Counters =>
@@ -195,6 +195,7 @@ internal sealed partial class FilesInput : IInput
             return true;
         }
 
+        file.NoteBeginning(before);
         (file.IsReported, file.ReadStamp) = (false, file.Stamp);
         // A touch must not change the order of the rotated files.
         if (file.Exhausted?.Length != length || file.Position != before) file.Modified = written ?? file.Modified;

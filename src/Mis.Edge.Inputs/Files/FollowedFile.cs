@@ -33,6 +33,9 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets how far it was read.</summary>
     public FilePosition Position { get; set; } = FilePosition.Start;
 
+    /// <summary>Gets or sets the <see cref="TextBeginning"/> of what was read; null if it is not known.</summary>
+    public string? Beginning { get; set; }
+
     /// <summary>Gets or sets the origin of its messages.</summary>
     public required FileOrigin Origin { get; set; }
 
@@ -115,6 +118,14 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
         Stamp = (status.Changed, time.GetElapsedTime(_stampSeenAt, now) >= ChangeTimeStep);
         if (status.Length != Length) (Length, ChangedAt) = (status.Length, now);
         else if (Length == Exhausted?.Length && Stamp == ReadStamp) ExhaustedAt = now;
+    }
+
+    /// <summary>Updates its <see cref="Beginning"/> after it was read from a position.</summary>
+    public void NoteBeginning(FilePosition from)
+    {
+        if (Form.IsArchive || (Beginning is not null && (from == Position || from.Offset >= TextBeginning.BytesMax))) return;
+        var beginning = TextBeginning.Of(Handle!, Position.Offset);
+        if (Position.Fits(Handle!)) Beginning = beginning; // It may have been truncated since.
     }
 
     /// <summary>Gives its origin to the file that has its former contents, if there is one, and takes the next.</summary>

@@ -45,9 +45,40 @@ public sealed class CompressedLogTests : IDisposable
         await ReadAllAsync();
         File.WriteAllBytes(_home[copy], PackedLogs.GzipOf(text.GetBytes("read before\nnot read before\n")));
         File.Delete(_home["app.log"]);
-        await ReadAllAsync();
-        await ReadAllAsync();
+        Assert.Empty(await ReadAllAsync());
+        Assert.Empty(await ReadAllAsync());
         Assert.Equal(["read before", "not read before"], Lines);
+    }
+
+    [Theory]
+    [InlineData("one\ntwo\n", 0)]
+    [InlineData("six\ntwo\n", 1)]
+    public async Task A_truncated_log_is_a_loss_only_if_no_compressed_file_continues_it(string copy, int losses)
+    {
+        Write("app.log", "one\n");
+        await ReadAllAsync();
+        Write("app.log.1.gz", copy);
+        Write("app.log", "");
+        Assert.Equal(losses, (await ReadAllAsync()).Count);
+        Assert.Contains("two", Lines);
+    }
+
+    [Theory]
+    [InlineData("app.log.1.gz", 2)]
+    [InlineData("app.log.1.gz", 1000)]
+    [InlineData("app.log.1", 2)]
+    [InlineData("app.log.1", 1000)]
+    public async Task A_copy_that_lacks_the_last_line_of_a_truncated_log_is_not_read(string copy, int count)
+    {
+        string[] lines = ["header", .. Enumerable.Range(0, count).Select(i => $"line {i}")];
+        Write("app.log", string.Join('\n', lines) + "\n");
+        await ReadAllAsync();
+        Write(copy, string.Join('\n', lines[..^1]) + "\n");
+        Write("app.log", "");
+        await ReadAllAsync();
+        Write("app.log.2.gz", "header\nother\n");
+        await ReadAllAsync();
+        Assert.Equal([.. lines, "header", "other"], Lines);
     }
 
     [Theory]
