@@ -306,7 +306,7 @@ public enum Feature
     /// <summary>The provider bounds the holds of tenants, open cases keep their events, and a filling disk raises an alarm.</summary>
     WholeHolds,
 
-    /// <summary>Every backup has the evidence and cold keys, the cores report its gap, and a restore tells each tenant what it lost.</summary>
+    /// <summary>Every backup has the evidence and cold keys, cores report its gaps, and a restore tells each tenant what it lost.</summary>
     RestoreNotices,
 
     /// <summary>Credentials and tokens end with their account or creator; the history shows account changes and requests.</summary>

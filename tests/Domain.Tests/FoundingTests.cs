@@ -59,7 +59,7 @@ public sealed class FoundingTests : IAsyncLifetime
         await Joiner.JoinAsync(_tokens["edge1"], At("edge1"), offersWarden: true, _time, _ => false, default);
         await FoundAsync();
         var text = await File.ReadAllTextAsync(At("dom/domain.yaml"));
-        var released = text.Replace("feature_level: 4", "feature_level: 3", StringComparison.Ordinal);
+        var released = text.Replace($"feature_level: {FeatureLevels.Newest}", "feature_level: 3", StringComparison.Ordinal);
         var errors = DomainDescription.Parse(released).Errors;
         Assert.Equal("unknown key", Assert.Single(errors).Message);
         Assert.DoesNotContain("start_warden", errors[0].AllowedRange, StringComparison.Ordinal);

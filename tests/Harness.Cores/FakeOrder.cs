@@ -36,7 +36,8 @@ public sealed class FakeOrder(DomainDescription domain)
 
     public EarlierRules EarlierRules => State.EarlierRules;
 
-    public IReadOnlyList<PastDecision> History => State.History.Decisions;
+    /// <summary>Gets the history without the records of accounts, which a console submits at any time.</summary>
+    public IReadOnlyList<PastDecision> History => [.. State.History.Decisions.Where(one => one.Kind != AccountAction.HistoryKind)];
 
     public IReadOnlyList<AuditRecord> Audit => Query<AuditRecord[]>(_ => [.. _test.Ledger.Records]);
 

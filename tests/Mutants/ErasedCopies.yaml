@@ -9,14 +9,14 @@
 
 - name: 'R21: the response to another core counts'
   patches:
-    - file: src/Mis.Core/Erasures/EdgeErasures.cs
+    - file: src/Mis.Core/Erasures/Copies/EdgeErasures.cs
       find: 'response.Core != self.Index || '
       replace: ''
   test: EdgeErasureTests.Only_the_response_to_this_core_about_this_erasure_counts
 
 - name: 'R21: one machine confirms for a pair'
   patches:
-    - file: src/Mis.Core/Erasures/EdgeErasures.cs
+    - file: src/Mis.Core/Erasures/Copies/EdgeErasures.cs
       find: ' ?? Describe($"{edge.Id} (machine 2)", second)'
       replace: ''
   test: EdgeErasureTests.A_pair_needs_both_machines_and_an_edge_its_agents
@@ -37,7 +37,7 @@
 
 - name: An erasure waits for the edges of another tenant
   patches:
-    - file: src/Mis.Core/Erasures/EdgeErasures.cs
+    - file: src/Mis.Core/Erasures/Copies/EdgeErasures.cs
       find: ' && one.Tenant == (onlyTenant ?? one.Tenant)'
       replace: ''
   test: EdgeErasureTests.Only_the_response_to_this_core_about_this_erasure_counts

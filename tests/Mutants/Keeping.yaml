@@ -51,7 +51,7 @@
 
 - name: A closed case keeps its events
   patches:
-    - file: src/Replicated/Holds/AttachedPeriods.cs
+    - file: src/Replicated/Casework/AttachedPeriods.cs
       find: '!part.File.Closed && '
       replace: ''
   test: CaseworkTests.The_archive_keeps_the_attached_events_while_their_case_is_open

@@ -24,7 +24,7 @@ public sealed record HeldPeriod(string? Channel, DateTimeOffset Since, DateTimeO
     internal bool EndsAfter(long time) => Until is not { } until || ColdObject.TimeOf(time) <= until;
 
     private static long NanosecondsOf(DateTimeOffset time) =>
-        time < ColdObject.TimeOf(long.MaxValue) ? Retention.TimeOf(time) : long.MaxValue;
+        time < ColdObject.TimeOf(long.MaxValue) ? (time - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick : long.MaxValue;
 }
 
 /// <summary>The legal holds of an archive. Any thread may use it, and no member waits.</summary>

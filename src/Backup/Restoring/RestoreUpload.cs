@@ -34,7 +34,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
         using var client = session.Connect();
         var cores = new CoreUploads(session, client);
         await SendStateAsync(cores, client, cancel);
-        await SavedMarks.RestoreAsync(session, backup, cores, cancel);
+        await SendMarksAsync(cores, cancel);
         await SendLedgerAsync(cores, cancel);
         session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
@@ -93,6 +93,17 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
             async (core, end) => await new TenantKeyClient(client).GiveAsync(core, keys, end) is { Bytes: null } failed ? failed : null,
             cancel);
         await new TenantKeySupply(session) { Known = keys }.EnsureAsync(cancel);
+    }
+
+    /// <summary>Gives restored cores the marks of a backup. Until then, they tell the edges none.</summary>
+    private Task SendMarksAsync(CoreUploads cores, CancellationToken cancel)
+    {
+        if (!session.Domain.Has(Feature.SourceMarks)) return Task.CompletedTask;
+        var part = session.Domain.Has(Feature.ErasedCopies) ? Manifest.PartsOf(SavedMarks.Kind).SingleOrDefault() : null;
+        if (part is null) session.Say("WARNING: the backup has no read positions, so restored edges may store lines twice.");
+        return session.Domain.Has(Feature.ErasedCopies)
+            ? cores.SendAsync(BackupApi.RestoreMarks.Path, part is null ? default : backup.Read(part), cancel)
+            : Task.CompletedTask;
     }
 
     private async Task SendLedgerAsync(CoreUploads cores, CancellationToken cancel)

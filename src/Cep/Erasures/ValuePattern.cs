@@ -10,12 +10,12 @@ internal readonly record struct FoundValue(string Value, bool IsWhole);
 /// <summary>Finds the values in a text that one word, pattern, regular expression or network of a query matches.</summary>
 internal sealed class ValuePattern
 {
-    private const RegexOptions Options = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
     private const string Ipv4 = @"[0-9]{1,3}(\.[0-9]{1,3}){3}", Ipv6 = "[0-9A-Fa-f]{0,4}(:[0-9A-Fa-f]{0,4}){2,7}";
 
-    private readonly Regex _expression;
+    private readonly Pattern _expression;
 
-    private ValuePattern(string expression) => _expression = new(expression, Options);
+    private ValuePattern(string expression) =>
+        _expression = Pattern.Compile(expression, out var error) ?? throw new NotSupportedException(error);
 
     /// <summary>Gets the one value that it asks for; null if it has wildcards, or is a regular expression or a network.</summary>
     public string? Literal { get; private init; }
@@ -91,11 +91,11 @@ internal sealed class ValuePattern
     private List<FoundValue> FindAsItIs(string text)
     {
         var found = new List<FoundValue>();
-        for (var from = 0; from < text.Length && _expression.Match(text, from) is { Success: true } match;)
+        for (var from = 0; from < text.Length && _expression.Match(text, from) is { } match;)
         {
             var (start, end) = (match.Index, match.Index + match.Length);
             from = start + 1;
-            if (match.Length == 0 || !IsInNetwork(match.Value)) continue;
+            if (match.Length == 0 || !IsInNetwork(text[start..end])) continue;
             var value = WholeText.Extend(text, start, end, isAddress: Network is not null);
             var isWhole = (IsOpenAtStart || value.Start == start) && (IsOpenAtEnd || value.End == end);
             found.Add(new(text[value.Start..value.End], isWhole));

@@ -1,12 +1,16 @@
+using System.Text.Json.Serialization;
+
 namespace Massif.Contracts;
 
 /// <summary>What a token is for.</summary>
 public enum TokenKind
 {
     /// <summary>Queries through a console.</summary>
+    [JsonStringEnumMemberName("query")]
     Query,
 
     /// <summary>The enrollment of agents.</summary>
+    [JsonStringEnumMemberName("agent")]
     Agent,
 }
 

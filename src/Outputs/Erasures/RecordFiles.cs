@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Broker;
 using Massif.Outputs.Destinations.S3;
-using Massif.Outputs.Gateway;
 using Massif.Outputs.Notifications;
 using Massif.Storage;
 

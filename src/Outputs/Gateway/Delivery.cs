@@ -130,7 +130,7 @@ internal sealed class Delivery(
         _wasStalled = stall is not null;
         UpdateCounts();
         _progress = _progress with { Mark = link.Mark };
-        await report(_progress, DestinationLink.Shown(stall ?? _fileError ?? other ?? ""));
+        await report(_progress, WriterLog.Shown(stall ?? _fileError ?? other ?? ""));
     }
 
     /// <summary>Counts what has left the destination's queue, and what waits there or is held. Returns whether that has changed.</summary>

@@ -1,4 +1,3 @@
-using Massif.Events;
 
 namespace Massif.Outputs.Gateway;
 
@@ -21,7 +20,6 @@ internal sealed class DestinationLink(
     /// <summary>The longest pause of the backoff.</summary>
     public static readonly TimeSpan PauseLongest = TimeSpan.FromSeconds(10);
 
-    private const int MaxErrorLength = 300;
     private const int SilentPauses = 25; // The cores confirm within moments after a start.
 
     private IDestination? _destination;
@@ -34,10 +32,6 @@ internal sealed class DestinationLink(
     public ITimedDestination? Timed => _destination as ITimedDestination;
 
     private IDestination Destination => _destination ??= options.Create(context);
-
-    /// <summary>Returns an error message as one short printable line.</summary>
-    public static string Shown(string error) =>
-        EventText.Printable((error.Length > MaxErrorLength ? error[..MaxErrorLength] : error).TrimEnd('.'));
 
     /// <summary>Opens a destination that has work to do before the first block.</summary>
     public Task StartAsync() => RetryAsync(async () => Destination is not ITimedDestination || await OpenAsync());
@@ -113,7 +107,7 @@ internal sealed class DestinationLink(
             if (!isKnown) await CloseAsync();
             _isOpen = false;
             if (pause == PauseFirst) WriterLog.Fails(context.Logger, isKnown ? null : problem, context.Output, WriterLog.CauseOf(problem));
-            await report(Shown(problem.Message));
+            await report(WriterLog.Shown(problem.Message));
             await Task.Delay(pause, context.Time, stop);
         }
     }

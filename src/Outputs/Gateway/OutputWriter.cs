@@ -125,7 +125,7 @@ internal sealed class OutputWriter : IAsyncDisposable
         catch (Exception failure) // Not of the destination: a fault of this program.
         {
             WriterLog.Ended(_logger, failure, _definition.Name);
-            await WithoutFailureAsync(() => _report(null, $"restart the gateway: {DestinationLink.Shown(failure.Message)}"));
+            await WithoutFailureAsync(() => _report(null, $"restart the gateway: {WriterLog.Shown(failure.Message)}"));
         }
     }
 

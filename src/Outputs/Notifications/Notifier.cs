@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Contracts;
-using Massif.Outputs.Erasures;
 
 namespace Massif.Outputs.Notifications;
 

@@ -1,5 +1,4 @@
 using Massif.Cep;
-using Massif.Outputs.Gateway;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 

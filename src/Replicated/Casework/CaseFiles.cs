@@ -3,7 +3,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
-using Massif.Replicated.Holds;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Casework;

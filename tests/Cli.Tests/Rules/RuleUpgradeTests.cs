@@ -53,7 +53,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
         Assert.Null(RuleChanges.Between(RuleSet.Empty, rules).CostError());
         var failed = ExampleTest.Run(rules).Where(result => result.Difference is not null);
         Assert.Equal("", string.Join('\n', failed.Select(result => $"{result.Rule}: {result.Difference}")));
-        Assert.InRange(new RuleUpgrade(ShippedRules.Released[0], offered).Added.Count, 200, int.MaxValue);
+        Assert.InRange(new RuleUpgrade(ShippedRules.Released[^3], offered).Added.Count, 200, int.MaxValue);
         Assert.Contains(new RuleUpgrade(offered, ShippedRules.Text).Added, rule => rule.Schedule is not null);
     }
 

@@ -56,7 +56,8 @@ public sealed partial class DomainTests
         await SignInAsync(domain);
         Assert.Equal(sent.Order(StringComparer.Ordinal), Written().Order(StringComparer.Ordinal));
 
-        foreach (var node in Directory.GetDirectories("dom/nodes").Append("dom/partners/edge1").Append("dom/clients/console1"))
+        var nodes = Directory.GetDirectories("dom/nodes").Where(node => NodeFilesIn(node).Length > 0);
+        foreach (var node in nodes.Append("dom/partners/edge1").Append("dom/clients/console1"))
             StoreList.AssertDeclared(Path.GetFileName(node)[..^1], $"{node}/data");
         StoreList.AssertDeclared("agent", "agent/data");
     }

@@ -46,7 +46,8 @@ public sealed class DomainArchiveTests : IDisposable
         var read = DomainDescription.Parse(text).Domain!.Archive!;
         Assert.Equal((400, 730, 400), (read.Days, read.DaysOf("audit"), read.DaysOf("events")));
         Assert.Equal(Store.Describe(), read.Cold!.Describe());
-        var errors = DomainDescription.Parse(text.Replace("feature_level: 4", "feature_level: 3", StringComparison.Ordinal)).Errors;
+        var earlier = text.Replace($"feature_level: {FeatureLevels.Newest}", "feature_level: 3", StringComparison.Ordinal);
+        var errors = DomainDescription.Parse(earlier).Errors;
         Assert.Equal(("archive", "unknown key"), (Assert.Single(errors).Key, errors[0].Message));
     }
 

@@ -39,7 +39,7 @@ public sealed class HealthyDomainTests
         var others = output.Split('\n').Where(line => !line.Contains("follows no time source", StringComparison.Ordinal)
             && !line.Contains("exceed the disk", StringComparison.Ordinal));
         Assert.Matches(@"(?m)^RETENTION +ARCHIVE SINCE .*\ncore1 ", output);
-        Assert.Matches(@"f = 1: agreed\nFeature level 4\nRuntime .NET [\d.]+: core1, core2, core3, core4\n\n", string.Join('\n', others));
+        Assert.Matches(@"f = 1: agreed\nFeature level 5\nRuntime .NET [\d.]+: core1, core2, core3, core4\n\n", string.Join('\n', others));
         Assert.DoesNotContain("detected", output, StringComparison.Ordinal);
     }
 

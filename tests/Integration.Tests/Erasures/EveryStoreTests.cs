@@ -103,8 +103,15 @@ public sealed class EveryStoreTests : IAsyncLifetime
         var client = JsonElement.Parse(await It.RunAsync("topic", "client", "add", "till", "--json"));
         await File.WriteAllTextAsync(It.At("till.password"), client.GetProperty("password").GetString());
         await It.RunAsync("topic", "add", "shop/#", "--publish", "till", "--subscribe", "till");
-        await Wait.UntilAsync(async () => (await It.CommandAsync(["pub", "shop/ready", "x", .. MqttLogin])).Code == 0, () => "no table");
-        await It.RunAsync(["sub", "shop/#", "--session", "panel", "--timeout", "1s", .. MqttLogin]);
+        await RepeatAsync(["pub", "shop/ready", "x", "--timeout", "5s", .. MqttLogin]);
+        await RepeatAsync(["sub", "shop/#", "--session", "panel", "--timeout", "2s", .. MqttLogin]);
+    }
+
+    // The gateway gets the table of topics a little later than the cores.
+    private async Task RepeatAsync(string[] arguments)
+    {
+        (int Code, string Output, string Error) last = default;
+        await Wait.UntilAsync(async () => (last = await It.TryAsync(arguments)).Code == 0, () => $"massif {arguments[0]}: {last}");
     }
 
     // Until it is up, it stalls all outputs but one, whose records with the name it rejects.

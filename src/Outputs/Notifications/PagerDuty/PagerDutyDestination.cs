@@ -1,4 +1,3 @@
-using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Notifications.PagerDuty;

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Outputs.Erasures;
 using Massif.Storage;
 
 namespace Massif.Outputs.Notifications.Tickets;

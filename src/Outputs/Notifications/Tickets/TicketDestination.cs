@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Outputs.Destinations.Http;
-using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Notifications.Tickets;

@@ -1,6 +1,6 @@
 using Massif.Cep;
 
-namespace Massif.Outputs.Erasures;
+namespace Massif.Outputs.Notifications;
 
 /// <summary>The IDs of the events that a notification or a ticket remembers for an alarm, so that an erasure finds it.</summary>
 /// <remarks>The first ones and the one that raised it have supplied its values. The cores name any longer alarm that they change.</remarks>

@@ -1,12 +1,11 @@
 using Massif.Broker;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Outputs.Gateway;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
-namespace Massif.Outputs.Erasures;
+namespace Massif.Outputs.Gateway;
 
 /// <summary>Fetches the redactions that f + 1 cores attest, confirms the applied ones, and decides when sending is safe (F14).</summary>
 /// <remarks>

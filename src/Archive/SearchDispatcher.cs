@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Massif.Archive.Members;
+using Massif.Archive.Search;
 using Massif.Archive.Sql;
 using Massif.Cep.Stages;
 
-namespace Massif.Archive.Search;
+namespace Massif.Archive;
 
 /// <summary>Runs the searches of an archive on its current view, and registers them while they run. Thread-safe.</summary>
 internal sealed class SearchDispatcher(ArchiveOptions options, Func<ArchiveView> current, RunningSearches running, BlockCache cache)

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Replicated.Casework;
 
-namespace Massif.Replicated.Holds;
+namespace Massif.Replicated.Casework;
 
 /// <summary>The periods of the events that are attached to open cases. One thread changes it, and any thread may read.</summary>
 /// <remarks>It follows from the cases, and is not stored.</remarks>

@@ -1,19 +1,26 @@
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using Massif.Events;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Outputs.Gateway;
+namespace Massif.Outputs;
 
 /// <summary>The log messages of an output's writer. The class is partial for the source generators.</summary>
 internal static partial class WriterLog
 {
+    private const int MaxErrorLength = 300;
+
+    /// <summary>Returns an error message as one short printable line.</summary>
+    public static string Shown(string error) =>
+        EventText.Printable((error.Length > MaxErrorLength ? error[..MaxErrorLength] : error).TrimEnd('.'));
+
     /// <summary>Returns a failure without the words of the other side. They can quote a record, and no erasure reaches a log.</summary>
     public static string CauseOf(Exception failure)
     {
         var isLocal = (failure is DestinationException ? failure.InnerException : failure)
             is IOException or UnauthorizedAccessException or SocketException or HttpRequestException;
         var own = isLocal ? failure.Message : OwnWords().Match(failure.Message).Value;
-        return DestinationLink.Shown(own.Length == failure.Message.Length ? own : $"{own} (details: massif output ls)");
+        return Shown(own.Length == failure.Message.Length ? own : $"{own} (details: massif output ls)");
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; retrying")]

@@ -1,8 +1,7 @@
 using Massif.Contracts;
-using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
 
-namespace Massif.Outputs.Erasures;
+namespace Massif.Outputs.Gateway;
 
 /// <summary>The last redaction that a gateway has applied to all its files. The default value stands for none.</summary>
 /// <param name="Entry">Its ledger entry.</param>

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Unicode;
 using Massif.Events;
 
-namespace Massif.Outputs.Gateway;
+namespace Massif.Outputs;
 
 /// <summary>The line of JSON in which a gateway stores a rejected record.</summary>
 internal static class RejectionLine

@@ -59,17 +59,6 @@ internal sealed class SavedMarks
         return new([.. agreed]);
     }
 
-    /// <summary>Gives restored cores the marks of a backup. Until then, they tell the edges none.</summary>
-    public static Task RestoreAsync(DomainSession session, OpenBackup backup, CoreUploads cores, CancellationToken cancel)
-    {
-        if (!session.Domain.Has(Feature.SourceMarks)) return Task.CompletedTask;
-        var part = session.Domain.Has(Feature.ErasedCopies) ? backup.Manifest.PartsOf(Kind).SingleOrDefault() : null;
-        if (part is null) session.Say("WARNING: the backup has no read positions, so restored edges may store lines twice.");
-        return session.Domain.Has(Feature.ErasedCopies)
-            ? cores.SendAsync(BackupApi.RestoreMarks.Path, part is null ? default : backup.Read(part), cancel)
-            : Task.CompletedTask;
-    }
-
     /// <summary>Replaces the marks of the previous run, which do not belong to this state.</summary>
     public void AddTo(BackupRun run)
     {
