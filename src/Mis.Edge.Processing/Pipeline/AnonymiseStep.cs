@@ -38,6 +38,8 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         "source.user.name", "destination.user.name", "labels.user.target.name", "labels.user.effective.name", "labels.user.changes.name",
         "labels.client.user.name", "labels.server.user.name", "labels.user.full_name", "labels.user.email", "labels.target_user",
         "labels.login_user", "labels.parent_user", "labels.outbound_user", "labels.reported_user",
+        "labels.requestParameters.roleSessionName", "labels.requestParameters.sourceIdentity",
+        "labels.userIdentity.sessionContext.sourceIdentity",
     ];
 
     private static readonly EventField[] Parties = [EventField.SourceAddress, EventField.DestinationAddress];
@@ -45,7 +47,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     private static readonly EventField[] TextFields =
         [.. FieldNames.All.Where(one => one < EventField.Channel && FieldNames.KindOf(one) == FieldKind.Text)];
 
-    private readonly List<IpAddress> _kept = []; // Of the fields of the current event that are not named.
+    private readonly List<IpAddress> _kept = []; // Of the current event: those of fields that are not named, and product versions.
 
     private readonly bool _namesOnlyAddresses = named.Fields.All(one => FieldNames.KindOf(one) == FieldKind.Address)
         && named.Labels.All(label => FieldNames.TryParse(EventText.Decode(label), out var twin) && named.Has(twin));
@@ -108,6 +110,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             else Add(view.Text(field), isParsed && IsFromLine(field));
         }
 
+        if (named.Has(EventField.UserName)) Add(SessionNameIn(view.Text(EventField.UserId)), isParsed);
         for (var one = view.Attributes; named.Labels.Count > 0 && one.MoveNext();)
         {
             if (one.IsNumber || !(named.Has(one.Name) || named.Has(LabelNames.First(one.Name)))) continue;
@@ -121,6 +124,14 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         // A text in which only addresses were found can still have the names that no parser has extracted.
         if (_hasValues || _namesOnlyAddresses) draft.Flags |= EventFlags.Anonymised;
         return StepResult.Changed;
+    }
+
+    /// <summary>In a role session of AWS, the user name is that of the role. The person is at the end of the ARN or principal ID.</summary>
+    private static ReadOnlySpan<byte> SessionNameIn(ReadOnlySpan<byte> id)
+    {
+        var isArn = id.StartsWith("arn:"u8) && id.IndexOf(":sts:"u8) > 0;
+        var before = isArn ? id.LastIndexOf((byte)'/') : id.StartsWith("AROA"u8) ? id.IndexOf((byte)':') : -1;
+        return before < 0 ? [] : id[(before + 1)..];
     }
 
     private static bool IsOfPod(in EventView view)
@@ -197,6 +208,18 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         if (IpAddress.TryParse(view.Text(EventField.Host), out var host)) _kept.Add(host);
         foreach (var party in Parties)
             if (!named.Has(party) && view.TryGetAddress(party, out var address)) _kept.Add(address);
+        KeepProductVersions(view.Text(EventField.UserAgent));
+    }
+
+    /// <summary>In a user agent, <c>Chrome/120.0.0.0</c> has a version. Elsewhere, a name and a slash can precede an address.</summary>
+    private void KeepProductVersions(ReadOnlySpan<byte> agent)
+    {
+        foreach (var range in agent.SplitAny(" +-,;()[]"u8))
+        {
+            var product = agent[range];
+            if (product.IndexOf((byte)'/') is not (> 0 and var slash) || product.Contains((byte)':')) continue;
+            if (IpAddress.TryParse(product[(slash + 1)..], out var version)) _kept.Add(version);
+        }
     }
 
     /// <summary>Rules look for these, and they are the same on every machine: 0.0.0.0/8, loopback and link-local.</summary>

@@ -35,6 +35,7 @@ public sealed class AnonymiseTests : IDisposable
     [Theory]
     [InlineData("shop: failed for client 198.51.100.23.", "failed for client 198.51.100.0.")]
     [InlineData("shop: from [2001:DB8:1:2::7]:443 and src:2001:db8:3:4::8", "from [2001:db8:1::]:443 and src:2001:db8:3::")]
+    [InlineData("shop: user/198.51.100.23:4000 host/198.51.100.24", "user/198.51.100.0:4000 host/198.51.100.0")]
     [InlineData("shop: GET /?q=a%20198.51.100.23 198.51.100.24.5000", "GET /?q=a%20198.51.100.0 198.51.100.0.5000")]
     [InlineData("shop: 127.0.0.1 has 1.3.6.1.4.1 in Add::Face at 2026:10:00:00", "127.0.0.1 has 1.3.6.1.4.1 in Add::Face at 2026:10:00:00")]
     [InlineData("""shop: {"message":"client\n198.51.100.23"}""", """{"message":"client\n198.51.100.0"}""")]
@@ -51,6 +52,32 @@ public sealed class AnonymiseTests : IDisposable
         var changed = Step("fields: [user.name, source.ip], how: mask").Take($"<14>Nov 14 22:13:20 web-1 {message}")!.Value;
         Assert.EndsWith($": {expected}", Of(changed, "event.original"), StringComparison.Ordinal);
         Assert.DoesNotMatch(@"(?i)alice|bertha|100\.2[34]", changed.GetRawText());
+    }
+
+    [Theory]
+    [InlineData("""{"principalId":"AROAX:jdoe@a.org","arn":"arn:aws:sts::1:assumed-role/Admin/jdoe@a.org"}""", "null")]
+    [InlineData("""{"principalId":"AROAX:jdoe@a.org"}""", "null")]
+    [InlineData("""{"arn":"arn:aws:sts::1:federated-user/jdoe"}""", "null")]
+    [InlineData("""{"sessionContext":{"sourceIdentity":"jdoe"}}""", "null")]
+    [InlineData("""{"userName":"broker"}""", """{"roleSessionName":"jdoe","durationSeconds":900}""")]
+    public void The_person_in_a_role_session_of_AWS_is_a_user_too(string identity, string request)
+    {
+        var changed = Step("fields: [user.name], how: mask").Take($$"""
+            <14>Nov 14 22:13:20 web-1 cloudtrail: {"userIdentity":{{identity}},"eventTime":"2023-11-14T22:13:20Z",
+            "eventSource":"sts.amazonaws.com","eventName":"AssumeRole","requestParameters":{{request}},"eventID":"1"}
+            """.ReplaceLineEndings(""))!.Value;
+        Assert.DoesNotMatch("jdoe|withheld", changed.GetRawText());
+        Assert.Equal("AssumeRole", Of(changed, "event.code"));
+    }
+
+    [Theory]
+    [InlineData("Mozilla/5.0 Chrome/120.0.0.0 Safari/537.36", "Mozilla/5.0 Chrome/120.0.0.0 Safari/537.36")]
+    [InlineData("Bot/1.2.3.4 (+http://198.51.100.23/) a/198.51.100.24:4000", "Bot/1.2.3.4 (+http://-/) a/-:4000")]
+    public void A_product_version_in_a_user_agent_is_no_address(string agent, string expected)
+    {
+        var changed = Step("fields: [source.ip], how: drop").Take(AccessLine("-", agent))!.Value;
+        Assert.Equal(expected, Of(changed, "user_agent.original"));
+        Assert.EndsWith($"\"{expected}\"", Of(changed, "event.original"), StringComparison.Ordinal);
     }
 
     [Theory]
