@@ -17,13 +17,15 @@ internal sealed class CommandTerminal(ParseResult parse) : ITerminal
 
     public void Show(string line) => parse.InvocationConfiguration.Output.WriteLine(EventText.Printable(line));
 
-    /// <summary>Asks for a secret at a terminal, or else reads one line of standard input.</summary>
+    /// <summary>Asks for a secret at a terminal, or else reads one line of standard input, after the command that invite prints.</summary>
     public async Task<string> ReadSecretAsync(string name, CancellationToken cancel)
     {
         if (!Console.IsInputRedirected && parse.InvocationConfiguration is not CommandStreams { Input: not null })
             return await Task.Run(() => AskSecret(name), cancel).WaitAsync(cancel);
         using var reader = new StreamReader(CommandStreams.OpenInput(parse));
-        return await reader.ReadLineAsync(cancel) ?? "";
+        while (await reader.ReadLineAsync(cancel) is { } line)
+            if (line.Split(' ') is not (["massif", "join", ..] or ["sudo", "massif", "agent", "join", ..])) return line;
+        return "";
     }
 
     /// <summary>Asks at the terminal, without showing the answer.</summary>

@@ -38,10 +38,14 @@ public sealed class AgentJoinTests : IDisposable
         Assert.Contains("mistyped or incomplete", error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task The_token_comes_from_standard_input()
+    [Theory]
+    [InlineData("")]
+    [InlineData("sudo massif agent join - --install --allow-path /var/log\n")]
+    [InlineData("massif join - --install\n")]
+    public async Task The_token_comes_from_standard_input(string command)
     {
-        var (_, _, error) = await InProcess.PipeAsync($"{_token.Encode()}\r\n", "agent", "join", "-", "--config", Config, "--name", "a");
+        var input = $"{command}{_token.Encode()}\r\n";
+        var (_, _, error) = await InProcess.PipeAsync(input, "agent", "join", "-", "--config", Config, "--name", "a");
         Assert.Contains("the token expired at 1970-01-02", error, StringComparison.Ordinal);
     }
 
