@@ -95,11 +95,14 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
             var ledger = retention.LedgerGrowthBytes / Gibibyte is >= 0.1 and var growth
                 ? Invariant($"with the {growth:0.0} GiB that the ledger will add in 90 days, ")
                 : "";
+            var archiveRemedy = report.Archive?.Cold is not null ? "set a lower archive.limit_gib for the local copies of the cold tier"
+                : retention.Archive?.LimitBytes > 0 ? "lower archive.limit_gib, which deletes the oldest events"
+                : "shorten the retention";
             yield return (
-                $"{ledger}the retention and the size limits exceed the disk by "
+                $"{ledger}the journal and the archive can outgrow the disk by "
                     + Invariant($"{Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, ")
                     + "and a core with a full disk stops",
-                "enlarge the disk, shorten the retention, or lower journal_limit_mib or archive.limit_gib in node.yaml");
+                $"enlarge the disk, set a lower journal_limit_mib in node.yaml (default: 10240), or {archiveRemedy}");
         }
     }
 }

@@ -96,7 +96,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(0, code);
         Assert.Matches("(?m) ok +core3, core4: the archive covers 20.0 h of 30 days; the journal covers 2.0 h$", output);
-        Assert.Matches("(?m) warning +core1: the retention and the size limits exceed the disk by 3.0 GiB", output);
+        Assert.Matches("(?m) warning +core1: the journal and the archive can outgrow the disk by 3.0 GiB", output);
+        Assert.Contains("(default: 10240), or shorten the retention", output, StringComparison.Ordinal);
         Assert.EndsWith("\n0 problems, 1 warning, 1 not done.\n", output, StringComparison.Ordinal);
     }
 

@@ -37,7 +37,7 @@ public sealed class HealthyDomainTests
         Assert.Equal(0, code);
         // No warning, except those of a test machine without a time source or with a small disk.
         var others = output.Split('\n').Where(line => !line.Contains("follows no time source", StringComparison.Ordinal)
-            && !line.Contains("exceed the disk", StringComparison.Ordinal));
+            && !line.Contains("outgrow the disk", StringComparison.Ordinal));
         Assert.Matches(@"(?m)^RETENTION +ARCHIVE SINCE .*\ncore1 ", output);
         Assert.Matches(@"f = 1: agreed\nFeature level 5\nRuntime .NET [\d.]+: core1, core2, core3, core4\n\n", string.Join('\n', others));
         Assert.DoesNotContain("detected", output, StringComparison.Ordinal);
