@@ -88,8 +88,8 @@ internal sealed class BrokerOptions
             : Environment.GetEnvironmentVariable(PasswordVariable) ?? "";
         if (password.Length == 0 && parse.GetValue(_cert) is null)
             errors.Add(_user.Name, 0, "", $"needs a password in --password-file or ${PasswordVariable}, or --cert");
-        if (!password.All(char.IsAsciiLetterOrDigit))
-            errors.Add(parse.GetValue(_password) ?? PasswordVariable, 0, "", "must contain only the password, which is letters and digits");
+        if (!password.All(character => char.IsAsciiLetterOrDigit(character) || character == '_'))
+            errors.Add(parse.GetValue(_password) ?? PasswordVariable, 0, "", "must contain only the password: letters, digits and _");
         if (parse.GetValue(_certKey) is not null && parse.GetValue(_cert) is null) errors.Add(_certKey.Name, 0, "", "requires --cert");
         var wantsTls = parse.GetValue(_tls) || (parse.GetValue(_ca) ?? parse.GetValue(_cert)) is not null;
         if (ReadAddress(parse, wantsTls, errors) is not { } address) return null;

@@ -92,7 +92,7 @@ internal sealed record KnownAlarm(IncidentAlarm Alarm, long Seen)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long? RecoveryDue { get; init; }
 
-    /// <summary>Gets its <see cref="Erasures.AlarmEvents"/>; null if an older release has stored it.</summary>
+    /// <summary>Gets its <see cref="AlarmEvents"/>; null if an older release has stored it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<string>? Events { get; init; }
 }

@@ -15,7 +15,7 @@ internal sealed record TicketState(string Target, Dictionary<string, Ticket> Tic
     /// <summary>What was given up, until it is among the output's rejected records.</summary>
     public List<TicketRejection> Rejected { get; set; } = [];
 
-    /// <summary>The <see cref="Erasures.AlarmEvents"/> of each alarm, unless an older release has stored it.</summary>
+    /// <summary>The <see cref="AlarmEvents"/> of each alarm, unless an older release has stored it.</summary>
     public Dictionary<string, IReadOnlyList<string>> Events { get; set; } = [];
 }
 

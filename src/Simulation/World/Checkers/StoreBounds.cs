@@ -84,7 +84,6 @@ internal sealed class StoreBounds(DomainWorld world, int steps)
         "alarm-cases" or "assets" or "audit" or "custody" or "divergence" or "diversity" or "earlier-rules" or "evidence" or "intel"
             or "fleet" or "people" or "policy" or "retained" or "scans" or "signing" or "tokens" or "topics" or "workspace" => 0,
         "erasures" or "groups" or "reports" or "schedules" or "shared-rules" or "starts" or "tables" or "tenants" or "write-offs" => 0,
-        "accounts" or "token-creators" => 0,
         _ => null,
     };
 
