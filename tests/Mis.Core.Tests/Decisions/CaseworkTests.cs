@@ -2,7 +2,6 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Casework;
-using Massif.Replicated.Holds;
 using static Massif.Contracts.AlarmVerb;
 using static Massif.Contracts.IncidentEdit;
 using static Massif.Domain.RejectionCodes;

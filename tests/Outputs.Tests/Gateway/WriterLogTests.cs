@@ -1,5 +1,3 @@
-using Massif.Outputs.Gateway;
-
 namespace Massif.Outputs.Tests.Gateway;
 
 public sealed class WriterLogTests
