@@ -24,6 +24,9 @@ internal sealed class ResentErasures(DomainSession session, ulong first, IReadOn
     private readonly List<Resent> _resent = [];
     private ulong _next = first;
 
+    /// <summary>Gets the batches that <see cref="FindAsync"/> has recognized, whether or not their events are still due.</summary>
+    public HashSet<EventId> Recognized { get; } = [];
+
     private IEnumerable<LaterRedaction> Awaited => erased.Where(one => one.Batch.Seq > _reached[StreamOf(one.Batch)]);
 
     /// <summary>Waits while edges resend them, and returns those that are not erased yet. It warns of the others.</summary>
@@ -45,6 +48,7 @@ internal sealed class ResentErasures(DomainSession session, ulong first, IReadOn
                 unknown.AddRange(stream.Select(one => one.Source));
         }
 
+        Recognized.UnionWith(_resent.Select(one => one.Source.Batch).Except(unknown.Select(one => one.Batch)));
         foreach (var edge in unknown.Select(one => one.Batch.Edge).Distinct())
         {
             session.Say($"WARNING: the spool of {edge} may have newer events that had been erased. "

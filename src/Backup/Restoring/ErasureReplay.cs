@@ -4,6 +4,7 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
@@ -28,6 +29,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private readonly Dictionary<string, List<ErasedEvents>> _due = []; // By tenant.
     private readonly List<LaterRedaction> _later = []; // Of batches that the states lack, and that edges may resend.
     private readonly HashSet<(ulong Position, int Index)> _unmatched = [];
+    private readonly HashSet<(int Tenant, EventId? Batch)> _absent = []; // Their lines can return with new IDs.
 
     /// <summary>Finds the events that the ledger has not erased. The cores need not have them yet.</summary>
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
@@ -82,6 +84,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         var isDone = true;
         foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
         if (_due.Count > 0 && session.Domain.Has(Feature.ErasedNames)) session.Show(QuotesReturn);
+        WarnOfAbsent();
         if (_unmatched.Count == 0) return isDone;
         session.Say($"WARNING: {BackupSummary.Count(_unmatched.Count, "event was", "events were")} erased after another restore "
             + "or recovery, and no seal shows whether the domain has them. Search for them, and erase them again.");
@@ -97,6 +100,17 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private static bool Lacks(ResumedState state, ErasureNote note, SealedBatch batch) => note.Origin == state.Point.Origin
         ? batch.Position > (ulong)state.Point.Position
         : DateTimeOffset.UnixEpoch.AddTicks(batch.Time / TimeSpan.NanosecondsPerTick) > state.Time;
+
+    private void WarnOfAbsent()
+    {
+        foreach (var number in _absent.Select(one => one.Tenant).Distinct().Order())
+        {
+            if (session.Domain.TenantAt((ushort)number) is not { IsRemoved: false } tenant) continue;
+            session.Say($"WARNING: a later erasure of the tenant {tenant.Name} named events that were not erased again. "
+                + "An edge that reads their lines again gives them new IDs. Once the edges have caught up, run that erasure again, "
+                + "even if the history lists it as repeated.");
+        }
+    }
 
     private void AddDue(string tenant, IEnumerable<ErasedEvents> batches) => _due[tenant] =
     [
@@ -118,7 +132,9 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private async Task AddResentAsync(CancellationToken cancel)
     {
         var earliest = states.MinBy(state => state.LastPosition)!;
-        var resent = await new ResentErasures(session, earliest.LastPosition + 1, _later).FindAsync(ReadAsync, cancel);
+        var search = new ResentErasures(session, earliest.LastPosition + 1, _later);
+        var resent = await search.FindAsync(ReadAsync, cancel);
+        _absent.RemoveWhere(one => one.Batch is { } batch && search.Recognized.Contains(batch));
         foreach (var own in resent.GroupBy(one => one.Tenant, one => one.Events)) AddDue(own.Key, own);
 
         async Task<Redactions> ReadAsync(LedgerReader reader) =>
@@ -137,11 +153,18 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         foreach (var note in notes)
         {
             NoteLater(state, note);
+            foreach (var one in note.Redactions.Where(one => one.Position > state.LastPosition))
+                _absent.Add((note.Tenant, one.Batch?.Batch));
             foreach (var one in note.Redactions.Where(one => one.Position <= state.LastPosition))
             {
                 var indexes = one.Indexes.Except(done.At(one.Position).SelectMany(earlier => earlier.Indexes)).ToList();
                 if (indexes.Count == 0) continue;
-                if (note.Origin != state.Point.Origin && !await IsSameBatchAsync(state, reader, one, cancel)) continue;
+                if (note.Origin != state.Point.Origin && !await IsSameBatchAsync(state, reader, one, cancel))
+                {
+                    _absent.Add((note.Tenant, one.Batch?.Batch));
+                    continue;
+                }
+
                 var second = one.Batch?.Time / Second ?? note.Time.ToUnixTimeSeconds();
                 due.Add((note.Tenant, new(one.Position, one.Channel, second, [.. indexes])));
             }

@@ -9,7 +9,9 @@ public static class LostDecisions
     public const string Code = "domain.decisions_lost";
 
     /// <summary>What the tenant's administrators must do.</summary>
-    public const string Remedy = "repeat the erasures, holds and revocations that the history lacks";
+    /// <remarks>A restore repeats an erasure by event IDs, and a line that an edge reads again gets a new one.</remarks>
+    public const string Remedy =
+        "repeat all erasures since then, even if they are listed, and the holds and revocations that the history lacks";
 
     /// <summary>Returns the notice for an epoch that began with a restart.</summary>
     /// <param name="domain">The description of that epoch.</param>

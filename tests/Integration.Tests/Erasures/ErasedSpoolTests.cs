@@ -35,12 +35,31 @@ public sealed class ErasedSpoolTests
         await rig.It.RunAsync(Erase);
 
         await rig.LoseAsync(rig.Nodes);
-        var output = await rig.It.RunAsync("domain", "restore", rig.Backup, "--yes");
+        var (code, output, error) = await rig.It.TryAsync("domain", "restore", rig.Backup, "--yes");
+        Assert.True(code == 0, error);
+        Assert.DoesNotContain("run that erasure again", error, StringComparison.Ordinal);
         rig.It.ReadDescription();
         await rig.It.ReadyAsync(rig.Nodes);
         await rig.SendAsync("restored", 1);
         Assert.Equal(others.Select(RestoreRig.IdOf), (await rig.SearchAsync("visitor")).Select(RestoreRig.IdOf));
         Assert.Contains("Erased 2 events again", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restore_names_the_tenant_whose_erased_events_it_has_not_seen_again()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        await rig.It.StartAllHereAsync();
+        await rig.SendAsync("earlier", 1);
+        await rig.It.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+        await rig.SendAsync("mallory", 1);
+        await rig.It.RunAsync(Erase);
+
+        await rig.LoseAsync(rig.Nodes);
+        var (code, _, error) = await rig.It.TryAsync("domain", "restore", rig.Backup, "--yes");
+        Assert.True(code == 0, error);
+        Assert.Contains("erasure of the tenant default named events that were not erased again", error, StringComparison.Ordinal);
     }
 
     /// <summary>Returns the events that are not to be erased.</summary>
