@@ -35,7 +35,11 @@ internal static partial class WholeText
     {
         var isAddress = IpAddress.TryParse(value, out _);
         for (var at = Next(0); at >= 0; at = Next(at + 1))
-            if (Extend(text, at, at + value.Length, isAddress) == (at, at + value.Length)) return true;
+        {
+            var end = at + value.Length;
+            if (Extend(text, at, end, isAddress) == (at, end) && !(isAddress && HasMoreGroups(text, at, end))) return true;
+        }
+
         return false;
 
         int Next(int from) => value.Length == 0 ? -1 : text.IndexOf(value, from, StringComparison.OrdinalIgnoreCase);
@@ -66,6 +70,15 @@ internal static partial class WholeText
     private static bool IsLetter(string text, int at) => at >= 0 && at < text.Length && (char.IsLetterOrDigit(text, at)
         || text[at] == '_' || char.IsSurrogate(text[at]) || char.GetUnicodeCategory(text[at])
             is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark);
+
+    // An IPv6 address that omits groups becomes another address with each further one.
+    private static bool HasMoreGroups(string text, int start, int end)
+    {
+        return text.AsSpan(start..end).Contains("::", StringComparison.Ordinal)
+            && (Continues(text[start] == ':' ? start : start - 1, step: -1) || Continues(text[end - 1] == ':' ? end - 1 : end, step: 1));
+
+        bool Continues(int colon, int step) => IsLetter(text, colon + step) && text[colon] == ':' && IsGroup(text, colon, step);
+    }
 
     private static bool IsGroup(string text, int colon, int step)
     {

@@ -74,6 +74,9 @@ public sealed class WholeValues
     /// <summary>Returns the terms that are not negated and may identify somebody.</summary>
     public IReadOnlyList<NamingTerm> ListNamingTerms() => [.. TermsOf(_root, hasFurtherConditions: false)];
 
+    /// <summary>Returns whether a text has a whole value of one of those terms.</summary>
+    public bool IsNamedIn(string text) => new ErasedNames([.. ListNamingTerms().SelectMany(term => term.Names)]).OccursIn(text);
+
     private static IEnumerable<NamingTerm> TermsOf(Part part, bool hasFurtherConditions) => part.Term is { IsDescriptive: false } term
         ? [new($"{part.Node}", [.. term.ListNames()], hasFurtherConditions)]
         : part.Parts.SelectMany(inner => TermsOf(inner, hasFurtherConditions || !part.IsAny));

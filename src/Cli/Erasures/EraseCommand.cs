@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Backup;
+using Massif.Cep.Erasures;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
@@ -42,6 +43,7 @@ internal static class EraseCommand
             if (query.StrictError is { } error) throw Failure.Invalid($"CONDITION: {error}");
             if (query.Condition is null || query.Filter.Trim(' ', '(', ')') == "*")
                 throw Failure.Invalid(ErasureSearch.Everything);
+            RequireOperators(query.Filter);
             if (WriteOffRequest.CheckReason(parse.GetValue(reason) ?? "") is { } invalid)
                 throw Failure.Invalid($"--reason: {invalid}.");
             if (session.FindOperator() is { Role: not OperatorRole.Admin } user)
@@ -50,6 +52,8 @@ internal static class EraseCommand
             await AwaitEarlierAsync(session, cancel);
             var plan = await ErasurePlan.SearchAsync(session, query, (range.Since, range.Until), session.Say, cancel);
             (plan.Events, var finishBackup) = await backup.SearchAsync(parse, session, query, plan.Events, cancel);
+            if (plan.Selection.IsNamedIn(parse.GetValue(reason)!))
+                throw Failure.Invalid("--reason: it contains a value to erase, which the ledger would keep. Use a request number instead.");
             await plan.CompleteAsync(cancel);
             await ErasurePreview.ShowAsync(session, plan, cancel);
             if (plan.IsEmpty) return await ConcludeAsync([]);
@@ -69,7 +73,18 @@ internal static class EraseCommand
         return command.WithExamples(
             "massif erase \"user.name:bob\" --reason \"Request 2027-14\"",
             "massif erase \"bob@example.org\" --since 30d --reason \"Request 2027-15\" --yes",
+            "massif erase '\"Anna Miller\"' --reason \"Request 2027-16\"",
             "massif erase status");
+    }
+
+    /// <summary>Refuses a name whose quotes the shell has removed. Its words would also match parts of other people's names.</summary>
+    private static void RequireOperators(string typed)
+    {
+        if (AdjacentWords.Find(typed) is not var (phrase, words)) return;
+        throw Failure.Invalid(
+            "CONDITION: words without an operator between them are ambiguous. "
+            + $"For the phrase, write {QueryArgument.Quote(ErasedNames.ToTerm(phrase))}. "
+            + $"For events that have each word anywhere, write {QueryArgument.Quote(string.Join(" AND ", words))}.");
     }
 
     /// <summary>Waits for an erasure whose command was killed, and records it. The search then finds only the rest.</summary>

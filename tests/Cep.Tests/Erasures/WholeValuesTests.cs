@@ -82,6 +82,10 @@ public sealed class WholeValuesTests
     [InlineData("jdoe", "proctitle=7375006A646F65", "7375006A646F65")]
     [InlineData("jdoe", "proctitle=73756A646F65", null)]
     [InlineData("jdoe", "for jdoe2", null)]
+    [InlineData("2001:db8::1", "client 2001:db8::1 closed", "2001:db8::1")]
+    [InlineData("2001:db8::1", "client 2001:db8::1:5 closed", null)]
+    [InlineData("2001:db8::", "client 2001:db8::1 closed", null)]
+    [InlineData("::1", "client 2001:db8::1 closed", null)]
     public void Another_spelling_is_found_with_the_query_that_takes_it(string value, string line, string? spelling)
     {
         var names = new ErasedNames([value]);
@@ -96,6 +100,26 @@ public sealed class WholeValuesTests
     [InlineData("user.name == ajdoe@example.org", false)]
     public void A_recorded_query_has_a_name_only_as_a_whole(string query, bool hasName) =>
         Assert.Equal(hasName, new ErasedNames(["jdoe@example.org"]).OccursIn(query));
+
+    [Theory]
+    [InlineData("Anna Müller", "Anna Müller")]
+    [InlineData("bob OR (Anna Maria Müller) OR eve", "Anna Maria Müller")]
+    [InlineData("Müller, Anna", "Müller, Anna")]
+    [InlineData("\"Anna Müller\"", null)]
+    [InlineData("alice and 0000020", null)]
+    [InlineData("Anna -Müller", null)]
+    [InlineData("jdoe source.port:40001 user.name:jdoe", null)]
+    [InlineData("message contains bob", null)]
+    public void Words_without_an_operator_are_found(string query, string? phrase) =>
+        Assert.Equal(phrase, AdjacentWords.Find(query)?.Phrase);
+
+    [Theory]
+    [InlineData("jdoe", "Request of JDoe.", true)]
+    [InlineData("jd*", "Request of jdoe", true)]
+    [InlineData("jdoe AND 1", "Request of jdoe", true)]
+    [InlineData("jdoe AND 1", "Request 14 of jdoe2", false)]
+    public void A_reason_has_a_name_only_as_a_whole(string query, string reason, bool hasName) =>
+        Assert.Equal(hasName, Select(query, "login 1 of jdoe", isTaken: true).IsNamedIn(reason));
 
     private static WholeValues Select(string query, string line, bool isTaken)
     {

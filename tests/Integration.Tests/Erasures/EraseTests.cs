@@ -35,6 +35,10 @@ public sealed class EraseTests : IAsyncLifetime
         await RefuseAsync(2, "would erase all events", "*");
         await RefuseAsync(2, "would erase all events", $"{Person} OR NOT {Person}");
         await RefuseAsync(2, "stages are not accepted", $"{Person} | head 1");
+        await RefuseAsync(2, "write '\"Anna Müller\"'. For events that have each word anywhere, write 'Anna AND Müller'", "Anna Müller");
+        var named = await It.TryAsync("erase", Person, "--reason", $"Request of {Person}", "--dry-run");
+        Assert.Contains("--reason: it contains a value to erase", named.Error, StringComparison.Ordinal);
+        Assert.Equal(2, named.Code);
         var preview = await It.TryAsync("erase", Person, "--reason", "Request 14", "--dry-run");
         Assert.Contains("Events to erase: 7,", preview.Error, StringComparison.Ordinal);
         Assert.Contains("Alarms to delete: 1. Alarms that lose some of their events: 1.", preview.Error, StringComparison.Ordinal);
