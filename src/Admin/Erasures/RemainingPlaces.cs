@@ -15,6 +15,8 @@ namespace Massif.Admin;
 /// <param name="isCarriedOut">Whether the cores hide its events. Until then, it cannot tell what stays of alarms.</param>
 internal sealed class RemainingPlaces(OperationContext context, ErasurePlan plan, bool isCarriedOut)
 {
+    private const string UntilEvicted = "(no command removes it; it stays until it is evicted to make room)";
+
     private readonly List<string> _places = [];
 
     private ErasedNames Names => plan.Names;
@@ -55,12 +57,17 @@ internal sealed class RemainingPlaces(OperationContext context, ErasurePlan plan
         foreach (var file in survey.Cases)
         {
             var queries = file.Entries.SelectMany(entry => entry.Attachments ?? []).Select(one => one.Query);
-            Add($"a note or an attached search of the incident {file.Incident}", file.Entries.Select(entry => entry.Text).Concat(queries));
+            var texts = file.Entries.Select(entry => entry.Text).Concat(queries);
+            Add($"a note or an attached search of the incident {file.Incident} {UntilEvicted}", texts);
         }
 
         var inCases = survey.Cases.SelectMany(file => file.Entries).Select(entry => entry.Text).ToHashSet();
         foreach (var triage in survey.Work.Triage.Values.OrderBy(one => one.Change))
-            Add($"a note on the alarm {triage.Alarm}", triage.Notes.Select(note => note.Text).Where(text => !inCases.Contains(text)));
+        {
+            var texts = triage.Notes.Select(note => note.Text).Where(text => !inCases.Contains(text));
+            Add($"a note on the alarm {triage.Alarm} {UntilEvicted}", texts);
+        }
+
         foreach (var exception in survey.Work.Exceptions.Select(one => one.Exception))
             Add(Invariant($"the exception {exception.Number} of the rule {exception.Rule}"), exception with { By = "" });
     }
