@@ -229,3 +229,11 @@
       replace: ''
   test: InteractionTests.The_transcript_is_what_happens
   arguments: [snapshot]
+
+- name: GONE starts a new round of requests (R7)
+  patches:
+    - file: src/Reb.Protocol/Broadcast/Fetcher.cs
+      find: 'if (Next(instance) is not null) Rotate('
+      replace: 'Rotate('
+  test: InteractionTests.The_transcript_is_what_happens
+  arguments: [fetch-gone]

@@ -45,12 +45,17 @@ internal sealed class Fetcher(ReplicaId self, PeerTable peers, BroadcastOptions 
     }
 
     /// <summary>A peer has deleted an incarnation below a seq. Requests to it for these instances go to the next peer.</summary>
+    /// <remarks>
+    /// A new round waits for the time-out. If all peers have deleted the payloads, each answer would otherwise redirect all requests at
+    /// once, and their flood would delay the state transfer that ends it.
+    /// </remarks>
     public void Gone(ReplicaId from, StreamWindow window, ulong below, Instant now, IBroadcastEffects effects)
     {
         for (var i = _inFlight.Count - 1; i >= 0; i--)
         {
             var instance = _inFlight[i];
-            if (instance.Window == window && instance.Seq < below && instance.Fetch.Target == from) Rotate(instance, now, effects);
+            if (instance.Window != window || instance.Seq >= below || instance.Fetch.Target != from) continue;
+            if (Next(instance) is not null) Rotate(instance, now, effects);
         }
     }
 
