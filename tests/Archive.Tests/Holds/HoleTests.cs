@@ -212,7 +212,8 @@ public sealed class HoleTests
             archive.Ordered += Day;
             archive.Time.Pass(TimeSpan.FromDays(1));
             var day = (int)((archive.Ordered - TestArchive.Received) / Day);
-            var lines = Enumerable.Range(1, 2).Select(host => Encoding.UTF8.GetBytes($"<13>1 - host{host} app - - - {day}"));
+            var time = waitedDays > 0 ? "2001-01-01T00:00:00Z" : "-"; // Then only its arrival puts an event on hold.
+            var lines = Enumerable.Range(1, 2).Select(host => Encoding.UTF8.GetBytes($"<13>1 {time} host{host} app - - - {day}"));
             archive.Add(Samples.Batch(archive.Ordered - (waitedDays * Day), lines));
             archive.Open.Commit((ulong)day + 1);
             archive.Open.Tidy(DayOf(day), long.MaxValue);

@@ -16,7 +16,7 @@ public sealed class RequestHistoryTests
         var rig = new DecisionRig(FeatureLevels.Level5);
         Assert.Null(rig.Order(DecisionKind.Commands, "guest", Deny));
         var request = rig.State.History.Decisions[^1];
-        var ids = request.Details!.Select(change => change["command"]!).ToList();
+        var ids = request.Details!.Select(change => change["command"] ?? "").ToList();
         Assert.Equal(["198.51.100.7", "198.51.100.8"], ids.Select(id => rig.State.Commands.Find(id)?.Target));
         Assert.Equal($"command {ids[1]} requested, awaiting approval: deny 198.51.100.8 at all edges for 1 h", request.Lines()[1]);
 
