@@ -34,6 +34,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     private readonly StateFile _agentsFile = new(Path.Combine(directory, "sources"), "agents.json");
     private readonly StateFile _servedFile = new(Path.Combine(directory, "sources"), "tenants.json");
     private readonly SemaphoreSlim _one = new(1); // An answer can have megabytes.
+    private readonly SemaphoreSlim _due = new(0); // An erasure waits for the files.
     private readonly IReadOnlyList<StepOptions> _steps = EdgeOptions.Of(runtime.Config.Options).Pipeline;
     private string[] _savedAgents = [];
     private SourceWatch? _watch;
@@ -69,6 +70,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     public void Restore(EdgeHost host)
     {
         _watch = host.Sources;
+        host.Modules.Erasures.Names.RequestSave = () => _due.Release();
         RestoreAgents(host);
         RestoreSampleKey();
         RestoreServed(host);
@@ -84,7 +86,11 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     }
 
     /// <inheritdoc />
-    public void Dispose() => _one.Dispose();
+    public void Dispose()
+    {
+        _one.Dispose();
+        _due.Dispose();
+    }
 
     /// <summary>Otherwise an agent that stops while the edge restarts would never be missed.</summary>
     private void RestoreAgents(EdgeHost host)
@@ -161,10 +167,13 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
 
     private async Task SaveAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Pause);
         try
         {
-            while (await timer.WaitForNextTickAsync(cancel)) await SaveOnceAsync(cancel);
+            while (true)
+            {
+                await _due.WaitAsync(Pause, cancel);
+                await SaveOnceAsync(cancel);
+            }
         }
         finally
         {
@@ -178,11 +187,13 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         await SaveAgentsAsync(cancel);
         try
         {
+            var removals = await AskAsync(host => host.Modules.Erasures.Names.Removals, cancel);
             var saved = await AskAsync(host => host.Sources.Save(runtime.Clock.Read().Now), cancel);
             _file.Write(JsonSerializer.SerializeToUtf8Bytes(saved, Json));
             var served = await AskAsync(SaveServed, cancel);
             if (served.Count > 0) _servedFile.Write(JsonSerializer.SerializeToUtf8Bytes(served, Json));
             else if (File.Exists(_servedFile.Path)) File.Delete(_servedFile.Path);
+            await AskAsync(host => host.Modules.Erasures.Names.Saved = removals, cancel);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -83,3 +83,17 @@
       find: 'var isPurged = damaged.Count == 0;'
       replace: 'var isPurged = true;'
   test: PurgeTests.A_damaged_spool_stays_and_is_named_until_a_person_deletes_it
+
+- name: 'R21: one core has the names of sources removed'
+  patches:
+    - file: src/Mis.Edge/Modules/ErasureModule.cs
+      find: '_parts.Domain.Quorums.Faults'
+      replace: '0'
+  test: PurgeTests.Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again
+
+- name: 'R21: an edge confirms before it has saved its sources'
+  patches:
+    - file: src/Mis.Edge/Sources/NameRemoval.cs
+      find: 'Saved == Removals'
+      replace: 'Saved <= Removals'
+  test: PurgeTests.Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again

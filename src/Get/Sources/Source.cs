@@ -26,7 +26,10 @@ public sealed class Source
     }
 
     /// <summary>Gets its name.</summary>
-    public SourceName Name { get; }
+    public SourceName Name { get; internal set; }
+
+    /// <summary>Gets whether its name was removed, and it has not spoken since.</summary>
+    public bool IsUnnamed { get; internal set; }
 
     /// <summary>Gets the dataset of the parser that understands most of its recent lines.</summary>
     public EventWord Dataset => _recent.Dataset;

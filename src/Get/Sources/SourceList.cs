@@ -115,11 +115,20 @@ public sealed class SourceList
         foreach (var source in All.Where(source => datasets.Contains(source.Dataset.Text))) source.ForgetDataset();
     }
 
+    /// <summary>Removes the names of the sources that have not spoken since a trusted time. Their next line names them again.</summary>
+    /// <remarks>They keep their rhythm, so their silence is still reported. Only this process can match their hash to a name.</remarks>
+    public void RemoveNames(long since)
+    {
+        _last = null;
+        foreach (var source in All.Where(source => source.LastSeen <= since).ToList())
+            Rename(source, new(source.Name.Input, default, "(name removed by an erasure)"u8, [], []), isUnnamed: true);
+    }
+
     /// <summary>Returns what the next run of the edge has to know: inputs and sources with a rhythm.</summary>
     public SavedSources Save(long now) => new(
         [.. _inputs.Select(input => new SavedInput(
             input.Name, input.HeardAt is { } heard ? now - heard : null, input.LastSeen, input.Rhythm, input.WasReported))],
-        [.. _known.All.Select(source => SavedSource.Of(source))]);
+        [.. _known.All.Where(source => !source.IsUnnamed).Select(source => SavedSource.Of(source))]);
 
     /// <summary>Continues where the last run ended. The time between was no silence of the sources.</summary>
     /// <remarks>Inputs that no longer exist are left out with their sources.</remarks>
@@ -145,6 +154,15 @@ public sealed class SourceList
             source.Restore(one);
             _known.Put(source);
         }
+    }
+
+    private static Source Rename(Source source, in SourceKey key, bool isUnnamed)
+    {
+        var group = source.Group!;
+        group.Remove(source); // Its place depends on its address.
+        (source.Name, source.IsUnnamed) = (new(key), isUnnamed);
+        group.Put(source);
+        return source;
     }
 
     /// <summary>Makes one report of those of a host, and of those above the limit.</summary>
@@ -210,7 +228,7 @@ public sealed class SourceList
 
     private Source Find(in SourceKey key, ulong hash, long now, long trusted)
     {
-        if (_byHash.TryGetValue(hash, out var source)) return source;
+        if (_byHash.TryGetValue(hash, out var source)) return source.IsUnnamed ? Rename(source, key, isUnnamed: false) : source;
         if (Count == _limit) MakeRoom();
         return New(key, hash, _inputs[key.Input], now, trusted);
     }

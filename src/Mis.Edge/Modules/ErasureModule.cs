@@ -28,6 +28,8 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
     /// <summary>Gets or sets what has the copies of the other machine's spools; null if the edge has one machine.</summary>
     public PairHost? Pair { get; set; }
 
+    public NameRemoval Names { get; } = new(sources);
+
     internal override Instant? NextDeadline =>
         Schedules.Aggregate(default(Instant?), (earliest, schedule) => Instant.Earlier(earliest, schedule.NextDeadline));
 
@@ -36,7 +38,11 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
     internal override void Register(EnvelopeHandlers handlers) =>
         handlers.Add(EnvelopeContent.PurgeRequest, OnRequest, Feature.ErasedCopies);
 
-    internal override void ChangeDomain(SourceParts parts, Instant now) => _parts = parts;
+    internal override void ChangeDomain(SourceParts parts, Instant now)
+    {
+        _parts = parts;
+        Names.ChangeDomain();
+    }
 
     internal override void EndTurn(EdgeReports reports, in ClockReading now)
     {
@@ -64,6 +70,7 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
         var isPurged = damaged.Count == 0;
         foreach (var schedule in Schedules) isPurged &= schedule.Request(decided, now.Now);
         var tenant = request.Tenant == _parts.Domain[_parts.Self].Tenant ? null : request.Tenant;
+        isPurged &= Names.Request(tenant, from, request.Entry, now.WallNanoseconds - age, _parts.Domain.Quorums.Faults);
         var missing = agents.ListUnpurged(tenant, (now.WallNanoseconds - age) / 1_000_000_000);
         var response = new PurgeResponse(
             request.Entry, from.Index, _parts.Machine ?? 0, isPurged && missing is not null, missing?.Count ?? 0,

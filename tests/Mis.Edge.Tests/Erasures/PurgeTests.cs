@@ -56,6 +56,46 @@ public sealed class PurgeTests
     }
 
     [Fact]
+    public void Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again()
+    {
+        using var edge = new SharedEdge(level: FeatureLevels.Level5);
+        var (names, saves) = (edge.Host.Modules.Erasures.Names, 0);
+        names.RequestSave = () => saves++;
+        for (var i = 0; i < 130; i++) Speak(Secret, "shop");
+        edge.Send(0, "hello", "later");
+        edge.Pass(3_000);
+        Request(edge, age: 5_000);
+        edge.Pass(2_000);
+        edge.ReleaseAll();
+        Assert.True(Request(edge, age: 7_000).IsPurged);
+        Assert.Contains(Secret, Saved());
+
+        var request = Encoding.UTF8.GetBytes(ApiJson.Write(new PurgeRequest(7, DomainTenant.DefaultName, 7_500)));
+        edge.Receive("core2", EnvelopeContent.PurgeRequest, request);
+
+        Assert.Equal(["", "", "later"], Listed());
+        Assert.Equal((0, 1, false), (Saved().Count(), saves, Request(edge, age: 7_000).IsPurged));
+        names.Saved = names.Removals;
+        edge.Pass(1_000);
+        Assert.True(Request(edge, age: 8_000).IsPurged);
+        for (var i = 0; i < 30; i++) Speak("shop");
+        Assert.Equal(["", "later", "shop"], Listed());
+        Assert.Equal(["shop"], Saved());
+        Assert.Single(edge.Host.Sources.All, source => source is { IsSilent: true, IsUnnamed: true });
+
+        void Speak(params string[] applications)
+        {
+            foreach (var application in applications) edge.Send(0, "hello", application);
+            edge.Pass(30_000);
+            edge.ReleaseAll();
+        }
+
+        IEnumerable<string> Saved() => edge.Host.Sources.Save(edge.Now.Now).Sources.Select(one => Encoding.UTF8.GetString(one.Application));
+
+        IEnumerable<string> Listed() => edge.Host.Sources.All.Select(one => Encoding.UTF8.GetString(one.Name.Key.Application)).Order();
+    }
+
+    [Fact]
     public void An_edge_ignores_a_flood_of_requests()
     {
         using var edge = new SharedEdge(level: FeatureLevels.Level5);
