@@ -79,7 +79,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
     {
         await using var stream = await OpenAsync(options, cancel);
         options.Identity?.RequireEdge(stream);
-        var session = new EdgeSession(stream, ask, Heartbeat) { Claims = options.Identity is null ? null : new(TimeProvider.System) };
+        var session = new EdgeSession(stream, ask, Heartbeat) { Claims = new(TimeProvider.System, options.Identity is not null) };
         try
         {
             await session.OpenAsync(cancel).WaitAsync(OpeningMax, cancel);

@@ -29,8 +29,8 @@ internal sealed class EdgeSession(Stream stream, Func<Action<AgentHost>, ValueTa
     private int _answered = RelpCommand.OpenTransaction;
     private bool _sendsHeartbeats;
 
-    /// <summary>Gets the claims of an enrolled agent; null for a plain one, which sends no marks.</summary>
-    public SessionClaims? Claims { get; init; }
+    /// <summary>Gets or sets the claims; null if the receiver is not Massif, and so gets no marks.</summary>
+    public SessionClaims? Claims { get; set; }
 
     /// <summary>Gets how many origins it has renewed, because the edge has other messages under them.</summary>
     public int Renewed { get; private set; }
@@ -48,6 +48,7 @@ internal sealed class EdgeSession(Stream stream, Func<Action<AgentHost>, ValueTa
 
         if (response is not { IsGood: true, IsClosing: false }) throw new IOException($"session rejected: {response.Value.Text}");
         _sendsHeartbeats = response.Value.IsFromMassif;
+        if (!response.Value.IsFromMassif) Claims = null;
     }
 
     /// <summary>Sends until cancelled, or until another session is needed.</summary>
@@ -132,7 +133,7 @@ internal sealed class EdgeSession(Stream stream, Func<Action<AgentHost>, ValueTa
     {
         var response = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         _sent.Enqueue((0, response));
-        RelpCommand.WritePoll(_out, NextTransaction(), RelpClaim.RequestFor(SessionClaims.NameOf(mark)));
+        RelpCommand.WritePoll(_out, NextTransaction(), RelpClaim.RequestFor(Claims!.NameOf(mark)));
         return response.Task;
     }
 

@@ -78,6 +78,7 @@ internal sealed class MessageQueue : IPurgeable
         (Durable, _writtenNext, _expected) = (Next, Next, Acknowledged);
         (_saved, _restoredMarks) = ((Acknowledged, _next), null);
         _newestWithBlocks = _log.NewestFile;
+        _marks.Identify();
         BeginFile(); // Behind a file that ends with a crash.
         _synced = RecordLog.FirstOf(_log.NewestFile);
     }

@@ -343,7 +343,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public long StoredNumber(int input, UInt128 origin) =>
         _path.Repeats.HighestNumber(_path.Inputs[input], _path.Inputs[input].Options.Tenant, origin);
 
-    /// <summary>Claims an origin for the session of an enrolled agent. Returns null if its messages must go without marks.</summary>
+    /// <summary>Claims an origin for the session of an agent. Returns null if its messages must go without marks.</summary>
     public RelpClaim? Claim(long connection, string origin, in ClockReading now) =>
         _path.Parts.Domain.Has(Feature.SourceMarks) ? _claims.Claim(connection, origin, now) : null;
 

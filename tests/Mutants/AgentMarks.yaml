@@ -64,3 +64,10 @@
       find: 'while (file > _log.OldestFile &&'
       replace: 'while (file > _log.NewestFile &&'
   test: MessageQueueTests.Power_failures_during_several_starts_in_a_row_keep_the_numbers
+
+- name: Plain agents share their origins (M2)
+  patches:
+    - file: src/Mis.Edge.Agent/Marks/QueueMarks.cs
+      find: '{ Queue = queue }'
+      replace: '{ Queue = Math.Sign(queue) }'
+  test: AgentMarkTests.M2_a_plain_agent_repeats_nothing_after_a_crash_and_shares_no_origin_with_another

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Agent;
@@ -9,7 +10,11 @@ namespace Massif.Mis.Edge.Agent;
 /// <param name="Origin">The origin of the message on this machine.</param>
 /// <param name="Generation">How often the edge has had other messages under that origin. Each generation is another origin to it.</param>
 /// <param name="Number">A <see cref="Link"/>.</param>
-internal readonly record struct SentMark(UInt128 Origin, long Generation, long Number);
+internal readonly record struct SentMark(UInt128 Origin, long Generation, long Number)
+{
+    /// <summary>Gets the random number of its queue, which tells the origins of a plain agent from those of all others.</summary>
+    public long Queue { get; init; }
+}
 
 /// <summary>What a <see cref="MessageQueue"/> knows about the origins of its messages.</summary>
 /// <remarks>The marks of the open block stay apart, because a snapshot must not have a mark before the log has its message.</remarks>
@@ -24,6 +29,9 @@ internal sealed class QueueMarks
     public const long MemoryBytes = (3L * OriginsMax * MarkTable.BytesPerMark) + (4L * BlockMarksMax * EntryBytes);
 
     private const int EntryBytes = 32;
+
+    // Its generation is the number of the queue. It is alone in its group, so the table never forgets it.
+    private static readonly UInt128 Self = SourceMark.OriginOf("the queue", "");
 
     private readonly MarkTable _inputNumbers = new(OriginsMax), _links = new(OriginsMax), _generations = new(OriginsMax);
     private readonly Dictionary<UInt128, (long InputNumber, long Link)> _open = [];
@@ -75,14 +83,21 @@ internal sealed class QueueMarks
     /// <summary>Returns the marks with which the messages of a block are sent.</summary>
     public List<SentMark> ToSent(ReadOnlySpan<byte> entries)
     {
-        var marks = new List<SentMark>(entries.Length / EntryBytes);
+        var (marks, queue) = (new List<SentMark>(entries.Length / EntryBytes), _generations.NumberOf(Self));
         for (; !entries.IsEmpty; entries = entries[EntryBytes..])
         {
             var (origin, _, link) = ReadEntry(entries);
-            marks.Add(new(origin, _generations.NumberOf(origin), link));
+            marks.Add(new(origin, _generations.NumberOf(origin), link) { Queue = queue });
         }
 
         return marks;
+    }
+
+    /// <summary>Gives the queue its number, unless a snapshot had one.</summary>
+    public void Identify()
+    {
+        var random = BinaryPrimitives.ReadInt64LittleEndian(RandomNumberGenerator.GetBytes(sizeof(long)));
+        if (_generations.NumberOf(Self) == 0) _generations.Advance(new SourceMark(Self, (random & long.MaxValue) | 1));
     }
 
     /// <summary>Begins the next generation of an origin.</summary>

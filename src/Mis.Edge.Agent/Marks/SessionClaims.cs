@@ -1,4 +1,5 @@
 using Massif.Get.Framing.Relp;
+using static System.FormattableString;
 
 namespace Massif.Mis.Edge.Agent;
 
@@ -8,7 +9,8 @@ namespace Massif.Mis.Edge.Agent;
 /// of this machine. So the origin is in doubt, and its messages stay queued, until the agent has come across the same numbers itself.
 /// </remarks>
 /// <param name="time">The clock.</param>
-internal sealed class SessionClaims(TimeProvider time)
+/// <param name="isEnrolled">Whether the agent has proved a name. Otherwise its origins have names that no other sender can guess.</param>
+internal sealed class SessionClaims(TimeProvider time, bool isEnrolled = true)
 {
     /// <summary>How long inputs get to read again what the edge has, as after a restore. New lines can be delayed for so long.</summary>
     public static readonly TimeSpan DoubtMax = TimeSpan.FromSeconds(15);
@@ -31,7 +33,8 @@ internal sealed class SessionClaims(TimeProvider time)
     public bool IsOverdue => _doubts.Values.Any(doubt => time.GetElapsedTime(doubt.Since) >= DoubtMax);
 
     /// <summary>Returns the name under which an origin is claimed.</summary>
-    public static string NameOf(in SentMark mark) => FormattableString.Invariant($"{mark.Origin:x32}-{mark.Generation}");
+    public string NameOf(in SentMark mark) =>
+        Invariant($"{mark.Origin:x32}-{mark.Generation}") + (isEnrolled ? "" : Invariant($"-{mark.Queue:x16}"));
 
     /// <summary>Returns one mark for each origin that must be claimed before these are sent.</summary>
     public List<SentMark> FindUnclaimed(IEnumerable<SentMark> marks) =>

@@ -23,7 +23,7 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
     public MessageFacts? Facts { get; init; }
 
     /// <summary>
-    /// Gets or sets the origins that an enrolled agent has claimed, by their slots, with the highest marks that it was told.
+    /// Gets or sets the origins that an agent has claimed, by their slots, with the highest marks that it was told.
     /// </summary>
     public List<(UInt128 Origin, long Highest)>? Claims { get; set; }
 

@@ -9,8 +9,7 @@ internal class RelpInput(RelpOptions options, InputContext context) : StreamInpu
 {
     private readonly IInputSink _sink = context.Sink;
     private readonly Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? _relay = options.RelaysCommands ? context.Commands.Relay : null;
-    private readonly Func<long, string, CancellationToken, Task<RelpClaim?>>? _claim =
-        options.IsForEnrolled ? context.Commands.Claim : null;
+    private readonly Func<long, string, CancellationToken, Task<RelpClaim?>>? _claim = context.Commands.Claim;
 
     private long _acknowledged;
 

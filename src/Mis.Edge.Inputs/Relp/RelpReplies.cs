@@ -47,7 +47,7 @@ internal sealed class RelpReplies : IReplies
     /// <summary>Gets what returns the response to an agent's poll; null if the listener does not relay commands.</summary>
     public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? Relay { get; init; }
 
-    /// <summary>Gets what returns the response when the session claims an origin; null unless its sender is an enrolled agent.</summary>
+    /// <summary>Gets what returns the response when the session claims an origin; null on an agent.</summary>
     public Func<long, string, CancellationToken, Task<RelpClaim?>>? Claim { get; init; }
 
     public string Detail => RelpAnswer.Describe(_session.Fault);

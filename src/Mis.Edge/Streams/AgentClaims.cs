@@ -6,7 +6,7 @@ using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge;
 
-/// <summary>Gives each origin of an enrolled agent to one session at a time (M2).</summary>
+/// <summary>Gives each origin of an agent to one session at a time (M2).</summary>
 /// <remarks>Only that session can then raise the origin's marks, so it knows of every mark for which its messages are dropped.</remarks>
 /// <param name="connections">The connections of the edge.</param>
 /// <param name="repeats">Has the stored marks.</param>
@@ -38,11 +38,13 @@ internal sealed class AgentClaims(SenderConnections connections, RepeatFilter re
     /// <param name="now">The time.</param>
     public RelpClaim? Claim(long number, string name, in ClockReading now)
     {
-        if (connections.Find(number) is not { Framing: RelpFraming { EnrolledAs: { } agent } } connection) return null;
-        var origin = SourceMark.OriginOf($"agent {connection.Tenant}/{agent}", name);
+        if (connections.Find(number) is not { Framing: RelpFraming { EnrolledAs: var agent } } connection) return null;
+        // Any sender can pose as many plain agents, so they share one group of marks, and half of the claims.
+        var origin = SourceMark.OriginOf(agent is null ? $"plain agents {connection.Tenant}" : $"agent {connection.Tenant}/{agent}", name);
         if (_holders.TryGetValue(origin, out var holder) && holder != number) connections.Drop(holder, now);
         var claims = connection.Claims ??= [];
-        if (claims.Count == RelpClaim.PerSessionMax || _holders.Count == ClaimsMax || !_holders.TryAdd(origin, number)) return null;
+        var isFull = _holders.Count >= (agent is null ? ClaimsMax / 2 : ClaimsMax);
+        if (claims.Count == RelpClaim.PerSessionMax || isFull || !_holders.TryAdd(origin, number)) return null;
         var stored = repeats.StoredNumbers(connection.Input, connection.Tenant, origin);
         claims.Add((origin, stored.Max()));
         return new(claims.Count - 1, [.. stored.Where(one => one > 0).Distinct()]);

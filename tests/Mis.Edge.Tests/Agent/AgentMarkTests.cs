@@ -130,10 +130,24 @@ public sealed class AgentMarkTests : IDisposable
         Assert.Equal(["line 1", "line 2"], Arrived);
     }
 
+    [Fact]
+    public void M2_a_plain_agent_repeats_nothing_after_a_crash_and_shares_no_origin_with_another()
+    {
+        using var edge = new AgentAndEdge(featureLevel: FeatureLevels.Newest);
+        var agent = new MarkingAgent(edge) { IsEnrolled = false };
+        agent.Read(1, "line 1").Send();
+        agent.Crash(new(1));
+        agent.Read(1, "line 1", "line 2").Send();
+        Assert.Equal(["line 1", "line 2"], LinesAt(edge));
+
+        new MarkingAgent(edge) { IsEnrolled = false }.Read(1, "line 1", "line 2").Send();
+        Assert.Equal(["line 1", "line 2", "line 1", "line 2"], LinesAt(edge));
+    }
+
     [Theory]
     [InlineData(FeatureLevels.Level3, "agents")]
-    [InlineData(FeatureLevels.Newest, "relp")]
-    public void Without_the_feature_or_an_enrollment_lines_arrive_at_least_once(int level, string listener)
+    [InlineData(FeatureLevels.Level3, "relp")]
+    public void Without_the_feature_lines_arrive_at_least_once(int level, string listener)
     {
         using var edge = new AgentAndEdge(featureLevel: level, listener: listener);
         var agent = new MarkingAgent(edge);

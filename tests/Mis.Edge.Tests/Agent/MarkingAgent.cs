@@ -34,6 +34,8 @@ internal sealed class MarkingAgent
         _host = new(_options, _disk, new());
     }
 
+    public bool IsEnrolled { get; init; } = true;
+
     public long Connection { get; private set; }
 
     public long Waiting => _host.Waiting;
@@ -73,7 +75,7 @@ internal sealed class MarkingAgent
         while (Next() is { } read)
         {
             foreach (var mark in _claims!.FindUnclaimed(read.Marks))
-                _claims.OnResponse(mark.Origin, _edge.Edge.Claim(Connection, SessionClaims.NameOf(mark), Now));
+                _claims.OnResponse(mark.Origin, _edge.Edge.Claim(Connection, _claims.NameOf(mark), Now));
             for (var i = 0; i < read.Messages.Count && _claims is not null; i++) Send(read.First + i, read.Messages[i], read.Marks[i]);
         }
     }
@@ -118,7 +120,8 @@ internal sealed class MarkingAgent
 
     private void Connect()
     {
-        (Connection, _transaction, _claims) = (Interlocked.Increment(ref _lastConnection), RelpCommand.OpenTransaction, new(_time));
+        (Connection, _transaction) = (Interlocked.Increment(ref _lastConnection), RelpCommand.OpenTransaction);
+        _claims = new(_time, IsEnrolled);
         var open = new ArrayBufferWriter<byte>();
         RelpCommand.WriteOpen(open);
         _edge.TakeAtEdge(new(EdgeInputKind.Opened, Connection: Connection, Peer: new(IPAddress.Loopback, 4000), Subject: $"CN={_name}"));

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Massif.Get.Framing.Relp;
 
-/// <summary>An edge's response when an enrolled agent claims an origin for its session (docs/internals/protocols/fleet.md).</summary>
+/// <summary>An edge's response when an agent claims an origin for its session (docs/internals/protocols/fleet.md).</summary>
 /// <param name="Slot">The number by which the marks of the session name the origin.</param>
 /// <param name="Stored">The distinct numbers at or below which the edge drops messages of the origin, one for each of its streams.</param>
 public sealed record RelpClaim(int Slot, IReadOnlyList<long> Stored)
