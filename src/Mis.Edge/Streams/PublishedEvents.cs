@@ -1,5 +1,6 @@
 using Massif.Events;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Processing.Probes;
 using Massif.Mis.Edge.Sources;
@@ -8,6 +9,7 @@ using Massif.Reb.Kernel;
 namespace Massif.Mis.Edge;
 
 /// <summary>Turns published messages into events. They skip the pipeline, because subscribers must get all of them unchanged.</summary>
+/// <remarks>Only Massif's own secrets are masked, because whoever can search sees the payload.</remarks>
 internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, EdgeProbes? probes, PublishedEvents.AlertWriter addAlerts)
 {
     private readonly EventDraft _draft = new();
@@ -23,6 +25,7 @@ internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, 
         streams.Bulk.OnPublishing();
         for (var rest = bundle.Bytes.Span; PublishedMessage.TryRead(ref rest, out var message); count++)
         {
+            message = message with { Payload = SecretMask.Apply(message.Payload) };
             context = context with
             {
                 PeerAddress = IpAddress.TryRead(message.Address, out var address) ? address : null,

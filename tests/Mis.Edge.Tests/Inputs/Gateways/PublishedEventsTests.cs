@@ -228,6 +228,16 @@ public sealed class PublishedEventsTests : IDisposable
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 16_000); // The smallest object has 24 bytes.
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(EventDraft.RawBytesMax - 20)] // The token lies in two events.
+    public void A_token_of_Massif_is_masked(int offset)
+    {
+        var before = new string('.', offset);
+        Publish(Bundle([Encoding.UTF8.GetBytes($"{before}massif_{new string('a', 64)} end")]));
+        Assert.Equal($"{before}massif_{new string('*', 64)} end", string.Concat(Sent(view => Text(view.Raw))));
+    }
+
     public void Dispose() => _keys.Dispose();
 
     private static string Text(ReadOnlySpan<byte> bytes) => Encoding.UTF8.GetString(bytes);
