@@ -86,8 +86,20 @@ internal sealed class ReportScheduleCommand
         if (definition.Dashboard is { } dashboard) await DashboardCommand.FindAsync(session, dashboard, cancel);
         foreach (var hint in SearchReport.HintsFor(definition.Search ?? definition.Filter)) session.Say($"Warning: {hint}");
         var reports = (await ReportOperations.ReadAsync(session, cancel)).Reports;
-        if (reports.FirstOrDefault(one => one.Definition.Name == definition.Name)?.Definition is { } old)
+        if (reports.FirstOrDefault(one => one.Definition.Name == definition.Name) is { Definition: var old } current)
+        {
+            // A report whose creator has lost the right to it waits for somebody else.
+            var isOrphan = current.Error?.EndsWith("schedule it again", StringComparison.Ordinal) == true;
+            if (current.Creator != session.FindOperator()?.Id && !isOrphan)
+            {
+                throw Failure.NotDone(
+                    $"Nothing was changed: {current.Creator} has scheduled the report {old.Name}. "
+                    + $"Choose another name, or remove it first with: massif report rm {old.Name}");
+            }
+
             session.Say($"This replaces the report {old.Name}: {old.DescribeContent()}, {old.DescribeTime()}.");
+        }
+
         await ReportOperations.ScheduleAsync(session, definition, cancel);
         var report = await ReportOperations.FindAsync(session, definition.Name, cancel);
         var next = ScheduledReportCommands.TextOf(report.NextRun);

@@ -133,6 +133,27 @@ public sealed class ScheduledReportTests
         Task WaitUntilRecordedAsync() => it.PrintsAsync("\"last_sent\":\"", "report", "ls", "--json", "--tenant", "acme");
     }
 
+    [Fact]
+    public async Task The_report_of_another_person_is_replaced_only_once_they_have_lost_the_right_to_it()
+    {
+        await using var server = new Mailbox();
+        await using var it = new LiveDomain(options => options with { Replicas = 1, Gateways = 1, Relays = 0, PathFaults = 0 });
+        await it.StartAllHereAsync();
+        await it.ChangeAsync("domain", "add", "operator", "bob", "--role", "analyst");
+        await it.RunAsync("output", "add", "mail", "--to", "mail", "address=soc@example.org", $"server={server.Address}");
+        string[] schedule = ["report", "schedule", "weekly", "--search", "*", "--every", "week", "--output", "mail"];
+        var ofBob = await InProcess.RunAsync([.. schedule, "--domain", Path.Combine(it.Home, "clients", "bob")]);
+        Assert.True(ofBob.Code == 0, ofBob.Error);
+
+        var (code, _, error) = await it.TryAsync(schedule);
+
+        Assert.Equal(1, code);
+        Assert.Matches("bob has scheduled the report weekly.*massif report rm weekly", error);
+        await it.ChangeAsync("domain", "remove", "bob");
+        await it.PrintsAsync("schedule it again", "report", "ls");
+        await it.RunAsync(schedule);
+    }
+
     private static string CopyOperatorFiles(string home, string copy)
     {
         var files = Directory.GetDirectories(home).Where(folder => Path.GetFileName(folder) != "nodes" && folder != copy)
