@@ -35,6 +35,7 @@ internal static class AgentInvitations
             TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(context, edge, request));
         var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses) with { Tenant = request.Tenant });
         if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
+        var fleet = await FleetOperations.ReadAsync(context, cancel); // It fails at once without the cores, whereas a decision waits.
         OperationException? proposal = null;
         try
         {
@@ -44,8 +45,7 @@ internal static class AgentInvitations
         catch (OperationException proposed) when (proposed.Kind == FailureKind.NeedsApproval)
         {
             proposal = proposed;
-            var state = await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel);
-            token = token with { Since = state?.Version ?? 0 };
+            token = token with { Since = fleet.Version };
         }
 
         return new(token, $"sudo massif agent join - --install{paths}", proposal);

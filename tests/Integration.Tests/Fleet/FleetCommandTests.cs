@@ -42,6 +42,13 @@ public sealed class FleetCommandTests : IAsyncLifetime
         await ExpectAsync(2, "No agent is known as web-1", "agent", "retire", "web-1");
     }
 
+    [Fact]
+    public async Task An_invitation_does_not_wait_for_stopped_cores()
+    {
+        foreach (var core in It.Cores) await It.StopHereAsync(core);
+        await ExpectAsync(1, @"Fewer than f \+ 1 cores agree on the fleet", "agent", "invite");
+    }
+
     private async Task ExpectAsync(int expected, string pattern, params string[] arguments)
     {
         var (code, output, error) = await It.TryAsync(arguments);
