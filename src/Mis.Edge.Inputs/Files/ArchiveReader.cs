@@ -34,14 +34,23 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
     public bool IsBusyFor(FollowedFile file) => _file != file && _file is { Missing: null } && _range is { Handle.IsClosed: false };
 
     /// <summary>Passes on the messages of one buffer of text.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="mayGrow">Whether it may still be written. If it ends early, it is then only marked as unfinished.</param>
+    /// <param name="cancel">Ends the turn after the present message.</param>
     /// <exception cref="IOException">The file cannot be read. The position is after the last message that was passed on.</exception>
-    public async Task<ReadResult> ReadAsync(FollowedFile file, CancellationToken cancel)
+    public async Task<ReadResult> ReadAsync(FollowedFile file, bool mayGrow, CancellationToken cancel)
     {
         var result = ReadResult.AtEnd;
+        file.IsUnfinished = false;
         try
         {
             var fits = file.Form.IsEvtx || file.Position.Fits(file.Handle!);
-            return result = fits ? await TakeAsync(file, cancel) : ReadResult.OtherContents;
+            return result = fits ? await TakeAsync(file, mayGrow, cancel) : ReadResult.OtherContents;
+        }
+        catch (LogFileException broken) when (broken.IsTruncated && mayGrow)
+        {
+            file.IsUnfinished = true;
+            return ReadResult.AtEnd;
         }
         finally
         {
@@ -59,7 +68,7 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
         (_file, _range, _scan, _rest, _lines, _from, _textEnd, _taken) = (null, null, null, null, null, null, null, 0);
     }
 
-    private async Task<ReadResult> TakeAsync(FollowedFile file, CancellationToken cancel)
+    private async Task<ReadResult> TakeAsync(FollowedFile file, bool mayGrow, CancellationToken cancel)
     {
         if (_file != file || _range?.Handle != file.Handle)
         {
@@ -70,7 +79,7 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
             else OpenLines(file, file.Position.Unpacked?.From);
         }
 
-        if (_scan is not null) return Scan(file, _scan);
+        if (_scan is not null) return Scan(file, _scan, mayGrow);
         var (lines, saved, last) = (_lines!, file.Position.Unpacked, default(byte[]));
         var count = saved?.Messages ?? 0;
         try
@@ -106,10 +115,12 @@ internal sealed class ArchiveReader(FilesOptions options, InputContext context, 
 
     private LogStream Decompress(FollowedFile file) => new(_range!, file.Path) { OnlyDecompresses = true };
 
-    private ReadResult Scan(FollowedFile file, CopyScan scan)
+    private ReadResult Scan(FollowedFile file, CopyScan scan, bool mayGrow)
     {
         if (!scan.Continue()) return ReadResult.More;
         losses.Cancel(file.Path, scan.Fitting);
+        file.IsUnfinished = scan.IsTruncated && mayGrow;
+        if (file.IsUnfinished) return ReadResult.AtEnd;
         var isCopy = scan.End.Offset > 0 ? WasRead(file, scan) : !scan.IsBroken || IsBeingCompressed(file);
         if (isCopy && scan.IsBroken && IsBeingCompressed(file)) return ReadResult.AtEnd; // It is compared again when it has grown.
         if (isCopy && !scan.IsBroken)

@@ -31,6 +31,9 @@ internal sealed class CopyScan(Stream text, IEnumerable<FilePosition> known) : I
     /// <summary>Gets whether the text ends early, because the file is corrupt or is still being written.</summary>
     public bool IsBroken { get; private set; }
 
+    /// <summary>Gets whether more bytes could repair it.</summary>
+    public bool IsTruncated { get; private set; }
+
     /// <summary>Reads for one turn, and returns whether the text has ended.</summary>
     public bool Continue()
     {
@@ -40,8 +43,9 @@ internal sealed class CopyScan(Stream text, IEnumerable<FilePosition> known) : I
                 if (!TryRead()) return true;
             return false;
         }
-        catch (LogFileException)
+        catch (LogFileException broken)
         {
+            IsTruncated = broken.IsTruncated;
             return IsBroken = true; // Reading its lines reports why.
         }
     }

@@ -34,7 +34,8 @@ internal sealed partial class FileLosses(string input, InputContext context)
     public bool ReportDue(IEnumerable<FollowedFile> files)
     {
         if (Pending.Count == 0) return false;
-        var unread = files.Where(file => !file.IsAtEnd && file.Position == FilePosition.Start).ToList();
+        var unread = files.Where(file => !file.IsAtEnd || file is { IsUnfinished: true, Missing: null })
+            .Where(file => file.Position == FilePosition.Start).ToList();
         var due = Pending.Where(loss => !unread.Exists(file => CanBeCopy(file.Path, loss))).ToList();
         due.ForEach(Report);
         return Pending.RemoveAll(due.ToHashSet().Contains) > 0;

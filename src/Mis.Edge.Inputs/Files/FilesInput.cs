@@ -23,7 +23,7 @@ internal sealed partial class FilesInput : IInput
     /// <summary>The lines of one message are written within this time.</summary>
     private static readonly TimeSpan QuietAfter = TimeSpan.FromSeconds(1);
 
-    /// <summary>When a rotated file did not grow for this time, its last line is complete.</summary>
+    /// <summary>When a rotated file did not grow for this time, its last line is complete. So is a compressed file.</summary>
     private static readonly TimeSpan FinalAfter = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the lines after a partial container line wait for its rest.</summary>
@@ -149,6 +149,7 @@ internal sealed partial class FilesInput : IInput
         var isFinal = !file.IsListed && _context.Time.GetElapsedTime(file.ChangedAt) >= FinalAfter;
         end = isFinal ? FileEnd.Final : EndOf(file, _options.Lines, _context.Time);
         if (file.Form.IsArchive && !IsReady(file)) return false;
+        if (file.IsUnfinished && !MayGrow(file)) file.Exhausted = null;
         if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp && end != FileEnd.Overdue) return false;
         if (file.Handle is not null || file.TryOpen(file.Path, _context.FileGuard)) return true;
         return false; // It was renamed. The next look finds it.
@@ -158,12 +159,14 @@ internal sealed partial class FilesInput : IInput
     private bool IsReady(FollowedFile archive) =>
         _context.Time.GetElapsedTime(archive.ChangedAt) >= QuietAfter && !_archives.IsBusyFor(archive);
 
+    private bool MayGrow(FollowedFile archive) => _context.Time.GetElapsedTime(archive.ChangedAt) < FinalAfter;
+
     private async Task<ReadResult> ReadArchiveAsync(FollowedFile file, CancellationToken cancel)
     {
         try
         {
             var isUnchanged = file.Exhausted?.Length == file.Length && file.ReadStamp.Changed == file.Stamp.Changed;
-            return isUnchanged ? ReadResult.AtEnd : await _archives.ReadAsync(file, cancel);
+            return isUnchanged ? ReadResult.AtEnd : await _archives.ReadAsync(file, MayGrow(file), cancel);
         }
         catch (LogFileException broken)
         {

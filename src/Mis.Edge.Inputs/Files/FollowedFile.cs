@@ -51,6 +51,12 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets how many continuation lines that message had then.</summary>
     public int Continuations { get; set; }
 
+    /// <summary>Gets or sets whether a container's envelope follows its position, so that the next read must be longer.</summary>
+    public bool IsAtEnvelope { get; set; }
+
+    /// <summary>Gets or sets whether it is compressed and ended early, but had just grown.</summary>
+    public bool IsUnfinished { get; set; }
+
     /// <summary>Gets the open file; null while it is closed.</summary>
     public SafeFileHandle? Handle { get; private set; }
 

@@ -7,4 +7,7 @@ internal sealed class LogFileException(string name, string reason) : IOException
 {
     /// <summary>Gets the cause without the name.</summary>
     public string Reason => reason;
+
+    /// <summary>Gets whether the log only ends early, as one does that is still being written.</summary>
+    public bool IsTruncated => reason.StartsWith("is truncated", StringComparison.Ordinal);
 }

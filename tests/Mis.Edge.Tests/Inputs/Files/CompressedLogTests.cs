@@ -111,7 +111,25 @@ public sealed class CompressedLogTests : IDisposable
         await ReadAllAsync();
         File.WriteAllBytes(_home["app.log.1.gz"], PackedLogs.GzipOf("two\n")[..12]);
         File.Move(_home["app.log.9.gz"], _home["state/gone"]);
-        Assert.Contains("app.log.1.gz", Assert.Single(await ReadAllAsync()), StringComparison.Ordinal);
+        Assert.Contains("app.log.1.gz", Assert.Single(await ReadAllAsync(step: 60)), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("first\n")]
+    public async Task A_file_that_is_still_being_compressed_is_no_loss_and_is_read_once(string earlierMember)
+    {
+        string[] lines = [.. Enumerable.Range(0, 5_000).Select(i => $"line {i}")];
+        var (start, bytes) = (earlierMember is "" ? [] : PackedLogs.GzipOf(earlierMember), PackedLogs.GzipOf(string.Join('\n', lines)));
+        File.WriteAllBytes(_home["app.log.1.gz"], start);
+        await ReadAllAsync();
+        foreach (var part in bytes.Chunk((bytes.Length / 2) + 1))
+        {
+            File.AppendAllBytes(_home["app.log.1.gz"], part);
+            Assert.Empty(await ReadAllAsync());
+        }
+
+        Assert.Equal(lines, Lines.Where(line => line != "first"));
     }
 
     [Fact]
@@ -133,7 +151,7 @@ public sealed class CompressedLogTests : IDisposable
         _home[name], name.EndsWith(".gz", StringComparison.Ordinal) ? PackedLogs.GzipOf(text) : Encoding.UTF8.GetBytes(text));
 
     /// <summary>Runs the input until it has come to the end of every file, and returns its gaps.</summary>
-    private async Task<List<string>> ReadAllAsync()
+    private async Task<List<string>> ReadAllAsync(int step = 1)
     {
         var options = new FilesOptions("logs") { Paths = [new FilePattern(_home["app.log*"]), new FilePattern(_home["end*.gz"])] };
         await using var input = new RunningInput(options, _sink, _home["state"], _time);
@@ -145,7 +163,7 @@ public sealed class CompressedLogTests : IDisposable
             File.Move(_home["next"], _home[$"end{_ends}.gz"]);
             await Wait.UntilAsync(() =>
             {
-                _time.Forward(TimeSpan.FromSeconds(1));
+                _time.Forward(TimeSpan.FromSeconds(step));
                 return _sink.Texts.Contains(end);
             });
         }
