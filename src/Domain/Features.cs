@@ -320,6 +320,9 @@ public enum Feature
 
     /// <summary>An alarm is evicted together with its triage state.</summary>
     LastingTriage,
+
+    /// <summary>A finding of a scan says whether the scanner had logged in.</summary>
+    ScanLogins,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

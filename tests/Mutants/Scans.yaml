@@ -41,3 +41,10 @@
       find: '", hosts)'
       replace: '", request.Records[^1].Key)'
   test: ScanTests.Outputs_get_no_hosts_or_findings
+
+- name: Level 4 accepts the login of a scan
+  patches:
+    - file: src/Replicated/Scans/ScansHandler.cs
+      find: '!hasLogins && '
+      replace: 'hasLogins && '
+  test: ScanTests.The_login_of_a_scan_requires_level_5

@@ -37,7 +37,7 @@ internal static class ScanImport
         {
             var table = (await ScanClient.ReadAsync(cores, cancel)).Table;
             foreach (var list in lists) CheckLength(list, table.ReadRatings(list.Name));
-            var plan = new ScanPlan(table);
+            var plan = new ScanPlan(table) { StoresLogins = session.Has(Feature.ScanLogins) };
             ScanOutcome[] hosts = [.. report?.Scans.Select(scan => plan.Add(scan, report.Covers, report.Rechecks)) ?? []];
             ScanOutcome[] ratings = [.. lists.Select(list => isIncremental ? plan.AddChanges(list) : plan.Add(list))];
             first ??= new(hosts, ratings, plan.Removed, plan.Kept);

@@ -53,6 +53,8 @@ internal sealed class ScanReport(string scanner)
 
     public string SkippedText => string.Join("; ", Skipped.Select(pair => $"{pair.Key}: {pair.Value:N0}"));
 
+    private bool HasLogins => scanner is "greenbone" or "nessus";
+
     public void Skip(string reason, int count = 1)
     {
         if (count > 0) Skipped[reason] = Skipped.GetValueOrDefault(reason) + count;
@@ -145,14 +147,14 @@ internal sealed class ScanReport(string scanner)
             if (time > latest) throw new FormatException($"it is dated in the future ({time:u}); check the scanner's clock");
             OpenPort[] ports = [.. host.Ports.Select(port => new OpenPort(port.Key.Protocol, port.Key.Number, port.Value))];
             var isAssessed = host.IsAssessed || host.Findings.Count > 0;
-            var findings = host.Findings
-                .Select(one => CanBeLocal(one) ? one with { Vulnerability = StoredLogin.With(one.Vulnerability, host.Login) } : one);
+            var findings = host.Findings.Select(one =>
+                HasLogins && CanBeLocal(one) ? one with { Vulnerability = one.Vulnerability with { Login = host.Login } } : one);
             Scans.Add(new(host.Address, host.Names, zone, scanner, time, isAssessed, ports, [.. findings]) { Target = host.Target });
         }
 
         if (Scans.Count == 0)
             throw new FormatException("it has no completely scanned host" + (Skipped.Count > 0 ? $" ({SkippedText})" : ""));
-        if (scanner is not ("greenbone" or "nessus")) return;
+        if (!HasLogins) return;
         Covers ??= (_, _) => true;
         Rechecks = HasRechecked;
         if (Scans.Exists(scan => scan.IsAssessed) && _definitions.Count == 0)
@@ -166,12 +168,15 @@ internal sealed class ScanReport(string scanner)
     private static FormatException TooMuch() => new("it has more hosts or findings than the inventory can hold");
 
     /// <summary>Returns whether a scanner that lists only positive results has run the check behind an earlier finding again.</summary>
-    /// <remarks>A check that can be local counts only if the report shows as much of a login as the one that had the finding.</remarks>
+    /// <remarks>
+    /// A check that can be local counts only if the report shows as much of a login as the one that had the finding. If that is not
+    /// recorded, the report must show a successful one.
+    /// </remarks>
     private bool HasRechecked(HostScan scan, Analysis.Inventory.Finding old)
     {
-        var (host, login) = (Host(scan.Host), StoredLogin.Of(old.Vulnerability));
+        var (host, login) = (Host(scan.Host), old.Vulnerability.Login);
         if (host.IsFoundAgain(old) || host.IsFixed(old)) return true;
-        if ((CanBeLocal(old) || login == ScanLogin.Succeeded) && host.Login < login) return false;
+        if ((CanBeLocal(old) || login == ScanLogin.Succeeded) && host.Login < (login ?? ScanLogin.Succeeded)) return false;
         var isReached = old.Port == 0 || host.Ports.ContainsKey((old.Protocol, old.Port));
         return isReached ? !host.FailedChecks.Contains(old.Vulnerability.Title) : IsClosed(host, old);
     }

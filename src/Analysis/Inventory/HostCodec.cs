@@ -44,14 +44,20 @@ internal static class HostCodec
         return scan;
     }
 
-    public static ScanRecord WriteDefinition(Vulnerability flaw, string fix) => new FieldWriter()
-        .Text(flaw.Id).Text(flaw.Title).Text(flaw.Vector).Number(flaw.Cvss is { } score ? (int)Math.Round(score * 10) + 1 : 0)
-        .Text(flaw.OtherCves).Text(fix).ToRecord(ScanKind.Definition);
+    public static ScanRecord WriteDefinition(Vulnerability flaw, string fix)
+    {
+        var fields = new FieldWriter()
+            .Text(flaw.Id).Text(flaw.Title).Text(flaw.Vector).Number(flaw.Cvss is { } score ? (int)Math.Round(score * 10) + 1 : 0)
+            .Text(flaw.OtherCves).Text(fix);
+        return (flaw.Login is { } login ? fields.Number(login - ScanLogin.None) : fields).ToRecord(ScanKind.Definition);
+    }
 
     public static (Vulnerability Flaw, string Fix) ReadDefinition(FieldReader fields)
     {
         var (id, title, vector, score) = (fields.Name(), fields.Text(), fields.Text(), fields.Number(101));
-        return (new(id, title, vector, score == 0 ? null : (score - 1) / 10.0) { OtherCves = fields.Text() }, fields.Text());
+        var (others, fix) = (fields.Text(), fields.Text());
+        ScanLogin? login = fields.Remaining > 0 ? ScanLogin.None + (int)fields.Number(ScanLogin.Succeeded - ScanLogin.None) : null;
+        return (new(id, title, vector, score == 0 ? null : (score - 1) / 10.0) { OtherCves = others, Login = login }, fix);
     }
 
     private static int Pack(string protocol, int port) => (port * Protocols.Length) + Array.IndexOf(Protocols, protocol);

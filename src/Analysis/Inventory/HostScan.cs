@@ -46,4 +46,7 @@ public sealed record Vulnerability(string Id, string Title, string Vector, doubl
 {
     /// <summary>Gets the other CVE IDs that the scanner's check covers, separated by spaces.</summary>
     public string OtherCves { get; init; } = "";
+
+    /// <summary>Gets the login of the scan that found it; null if that is not recorded. Only imports read it.</summary>
+    public ScanLogin? Login { get; init; }
 }

@@ -30,6 +30,9 @@ public sealed class ScanPlan(ScanTable table)
     private readonly List<ScanRecord> _records = [];
     private readonly List<(string, string)> _removed = [];
 
+    /// <summary>Gets whether the cores accept a <see cref="Vulnerability.Login"/>. Otherwise it is left out.</summary>
+    public bool StoresLogins { get; init; }
+
     /// <summary>Gets the stored findings that the added scans remove.</summary>
     public IReadOnlyList<(string Host, string Id)> Removed => _removed;
 
@@ -137,7 +140,7 @@ public sealed class ScanPlan(ScanTable table)
 
     private ulong Define(Finding finding)
     {
-        var key = (finding.Vulnerability, finding.Fix);
+        var key = (Vulnerability: StoresLogins ? finding.Vulnerability : finding.Vulnerability with { Login = null }, finding.Fix);
         if (!_definitions.TryGetValue(key, out var hash))
             _definitions[key] = hash = Offer(HostCodec.WriteDefinition(key.Vulnerability, key.Fix));
         return hash;

@@ -45,7 +45,7 @@ public sealed class ScanRecord
                 parts.AddRange(fields.List(fields.Reference).Distinct());
                 break;
             case ScanKind.Definition:
-                _ = HostCodec.ReadDefinition(fields);
+                HasLogin = HostCodec.ReadDefinition(fields).Flaw.Login is not null;
                 break;
             case ScanKind.Scores:
                 RatingList.ReadScores(fields, null);
@@ -70,6 +70,9 @@ public sealed class ScanRecord
 
     /// <summary>Gets the time of an entry.</summary>
     public DateTimeOffset Time { get; }
+
+    /// <summary>Gets whether it is a definition with a <see cref="Vulnerability.Login"/>.</summary>
+    public bool HasLogin { get; }
 
     internal bool IsAssessed { get; }
 

@@ -90,7 +90,7 @@ public sealed class ScanTable
             var id = ids.MaxBy(one => (ValueOf(kev, one) is not null, ValueOf(epss, one) ?? -1))!;
             ids.Remove(id);
             flaw = flaw with { Id = id, OtherCves = string.Join(' ', ids), IsKnownExploited = ValueOf(kev, id) is not null };
-            return (flaw with { Epss = ValueOf(epss, id) / (double)RatingList.Scale }, fix);
+            return (flaw with { Epss = ValueOf(epss, id) / (double)RatingList.Scale, Login = null }, fix);
         }
 
         static int? ValueOf(RatingList? list, string id) =>

@@ -10,7 +10,7 @@ internal static class ReplicatedScans
     {
         var scans = new AgreedScans();
         return new(
-            Feature.Scans, [scans], [new ScansHandler(scans, state.Domain.Tenant)],
+            Feature.Scans, [scans], [new ScansHandler(scans, state.Domain.Tenant, state.Domain.Has(Feature.ScanLogins))],
             [new("scan inventory, with its index and copies in checkpoints", 8 * state.Domain.Tenant.Scale(ScanTable.BytesMax))]);
     }
 }

@@ -7,7 +7,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Scans;
 
 /// <summary>Edits the scan inventory.</summary>
-internal sealed class ScansHandler(AgreedScans scans, DomainTenant tenant)
+internal sealed class ScansHandler(AgreedScans scans, DomainTenant tenant, bool hasLogins)
     : DecisionHandler<ScansHandler.Request>(DecisionKind.Scans, scans.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors)
@@ -16,6 +16,8 @@ internal sealed class ScansHandler(AgreedScans scans, DomainTenant tenant)
         {
             var edit = ScanEdit.Parse(text);
             var records = ScanRecord.ReadAll(edit.Records);
+            if (!hasLogins && records.Any(record => record.HasLogin))
+                throw new FormatException(Feature.ScanLogins.UpgradeMessage("the login of a scan requires"));
             return new(records, scans.Table.With(records, edit.More));
         }
         catch (FormatException invalid)

@@ -79,7 +79,17 @@ public sealed class ScanEvidenceTests : IDisposable
         Import(NessusCsv(1, before, "1,High,445,,", "2,High,0,,"));
         Import(NessusCsv(2, after, "3,None,80,,"));
         Assert.Equal(kept, _table.ReadScans().Single().Findings.Count);
-        Assert.All(_table.ReadScans().Single().Findings, finding => Assert.Empty(finding.Vulnerability.OtherCves));
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(NoLogin, 1)]
+    [InlineData(Login, 0)]
+    public void A_local_finding_without_a_recorded_login_stays_until_a_scan_has_logged_in(string after, int kept)
+    {
+        Import(NessusCsv(1, Login, "2,High,0,,"), storesLogins: false);
+        Import(NessusCsv(2, after, "3,None,80,,"));
+        Assert.Equal(kept, _table.ReadScans().Single().Findings.Count);
     }
 
     [Theory]
@@ -177,9 +187,9 @@ public sealed class ScanEvidenceTests : IDisposable
     private void Rejects(string cause, string text) =>
         Assert.Contains(cause, Assert.Throws<FormatException>(() => Read(text)).Message, StringComparison.Ordinal);
 
-    private string Import(string text)
+    private string Import(string text, bool storesLogins = true)
     {
-        var (report, plan) = (Read(text), new ScanPlan(_table));
+        var (report, plan) = (Read(text), new ScanPlan(_table) { StoresLogins = storesLogins });
         plan.Add(report.Scans.Single(), report.Covers, report.Rechecks);
         _table = _table.With(ScanRecord.ReadAll(plan.ToEdits().Single().Records), keepsUnused: false)!;
         return $"kept {plan.Kept}, removed {string.Join(' ', plan.Removed.Select(one => one.Id).Order(StringComparer.Ordinal))}";

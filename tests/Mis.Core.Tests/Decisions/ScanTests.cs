@@ -30,6 +30,18 @@ public sealed class ScanTests
         Assert.Empty(Plan(Scan(3) with { IsAssessed = false }));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level4, true, RejectionCodes.Invalid)]
+    [InlineData(FeatureLevels.Level4, false, null)]
+    [InlineData(FeatureLevels.Level5, true, null)]
+    public void The_login_of_a_scan_requires_level_5(int level, bool storesLogins, string? code)
+    {
+        _rig = new(level);
+        var plan = new ScanPlan(Table) { StoresLogins = storesLogins };
+        plan.Add(Scan(1) with { Findings = [new(new(First, "", "", null) { Login = ScanLogin.Succeeded }, "", 0)] });
+        Assert.Equal(code, Submit(plan.ToEdits().Single()));
+    }
+
     [Fact]
     public void A_scan_of_other_ports_keeps_earlier_results()
     {
