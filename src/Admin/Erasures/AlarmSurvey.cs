@@ -51,6 +51,10 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
         return AlarmInfo.Parse(Encoding.UTF8.GetString(json.Utf8.Span)).Events;
     }
 
+    /// <summary>Returns the incidents on which somebody is working.</summary>
+    public HashSet<string> ListInWork() =>
+        [.. Cases.Where(IsOpen).Select(file => file.Incident), .. Alarms.Where(IsInWork).Select(IncidentOf)];
+
     /// <summary>Returns the incidents on which somebody is working, and that would lose an event or a value.</summary>
     /// <param name="search">Repeats the searches that are attached.</param>
     /// <param name="events">The events to erase.</param>
@@ -60,8 +64,7 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
         ErasureSearch search, IReadOnlyList<EventToErase> events, Func<AlarmInfo, bool> losesValue, CancellationToken cancel)
     {
         var ids = events.Select(one => $"{one.Id}").ToHashSet();
-        var open = Cases.Where(file => file is { Closed: false, Entries.Count: > 0 }).ToList();
-        var inWork = open.Select(file => file.Incident).Concat(Alarms.Where(IsInWork).Select(IncidentOf)).ToHashSet();
+        var (open, inWork) = (Cases.Where(IsOpen).ToList(), ListInWork());
         var found = new List<string>();
         foreach (var alarm in Alarms.Where(alarm => inWork.Contains(IncidentOf(alarm))))
         {
@@ -85,9 +88,10 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
         }
     }
 
+    private static bool IsOpen(CaseFile file) => file is { Closed: false, Entries.Count: > 0 };
+
     private static string IncidentOf(AlarmInfo alarm) => alarm.Incident ?? alarm.Id;
 
     // The store of cases can be full, or newer than the work.
-    private bool IsInWork(AlarmInfo alarm) => Work.Triage.GetValueOrDefault(alarm.Id) is { State: not AlarmState.Closed } triage
-        && (triage.State == AlarmState.Acknowledged || triage.Assignee is not null || triage.Notes.Any(note => note.By is not null));
+    private bool IsInWork(AlarmInfo alarm) => Work.Triage.GetValueOrDefault(alarm.Id)?.IsWorkedOn() == true;
 }

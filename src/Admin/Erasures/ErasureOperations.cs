@@ -50,14 +50,14 @@ internal static class ErasureOperations
         && (hold.Covers(channel, one.Arrival, one.Arrival) || hold.Covers(channel, one.OwnTime, one.OwnTime));
 
     /// <summary>
-    /// Erases any number of events, and waits until the cores hide them. Returns the erasures that it has made.
+    /// Erases any number of events again, and waits until the cores hide them. Returns the erasures that it has made.
     /// </summary>
     /// <remarks>
     /// It fails if the cores refuse any event. Under an approval rule, it writes the proposal for the first part.
     /// </remarks>
     public static Task<List<ErasureRecord>> EraseAsync(
-        this OperationContext context, string reason, IEnumerable<ErasedEvents> batches, CancellationToken cancel) =>
-        context.EraseAsync(EventErasure.Split(reason, batches), cancel);
+        this OperationContext context, string reason, IEnumerable<ErasedEvents> batches, CancellationToken cancel) => context.EraseAsync(
+        [.. EventErasure.Split(reason, batches).Select(part => part with { IsRepeated = context.Has(Feature.ErasedNames) })], cancel);
 
     /// <summary>The same for the parts of an erasure.</summary>
     public static async Task<List<ErasureRecord>> EraseAsync(

@@ -21,6 +21,7 @@ internal sealed class ErasurePlan
     private readonly DateTimeOffset? _since, _until;
     private readonly long _began;
     private LedgerRecordSearch? _ledger;
+    private long? _firstEvent, _lastEvent;
 
     private ErasurePlan(
         OperationContext context, ErasureSearch search, WholeValues selection, string typed, (DateTimeOffset?, DateTimeOffset?) period)
@@ -56,13 +57,25 @@ internal sealed class ErasurePlan
     /// <summary>Gets the audit records among them that are to be erased, which those on hold are not.</summary>
     public List<ErasedRecord> AuditRecords { get; } = [];
 
+    /// <summary>Gets what people have written with a name; null without names.</summary>
+    public WrittenTexts? Written { get; private set; }
+
     /// <summary>Gets whether there is nothing to erase.</summary>
     public bool IsEmpty => Events.Count == 0 && Quotes is null;
 
     /// <summary>Gets what the decision names besides events; null for nothing.</summary>
-    public ErasedQuotes? Quotes => _context.Has(Feature.ErasedNames) && AuditRecords.Count + NamingAlarms.Count > 0
-        ? new(AuditRecords, NamingAlarms.ConvertAll(alarm => alarm.Id))
-        : null;
+    public ErasedQuotes? Quotes
+    {
+        get
+        {
+            var quotes = new ErasedQuotes(AuditRecords, NamingAlarms.ConvertAll(alarm => alarm.Id))
+            {
+                Decisions = Written?.Decisions is [_, ..] decisions ? decisions : null,
+                Texts = Written?.Texts is [_, ..] texts ? texts : null,
+            };
+            return _context.Has(Feature.ErasedNames) && quotes.Count > 0 ? quotes : null;
+        }
+    }
 
     /// <summary>Begins a plan with the events that the cores have.</summary>
     /// <param name="context">The operator.</param>
@@ -86,8 +99,11 @@ internal sealed class ErasurePlan
     {
         await _context.RequireNoHoldAsync(Events, cancel);
         await FindNamesAsync(cancel);
-        await FindAlarmsAsync(cancel);
+        if (Events.Count == 0 && Names.Values.Count == 0) return;
+        var survey = await AlarmSurvey.ReadAsync(_context, cancel);
+        await FindAlarmsAsync(survey, cancel);
         await FindRecordsAsync(cancel);
+        if (Names.Values.Count > 0) Written = await WrittenTexts.FindAsync(survey, Names, Records, refillsTables: Events.Count > 0, cancel);
     }
 
     /// <summary>Adds the entries that the ledger has got since the last call.</summary>
@@ -133,10 +149,8 @@ internal sealed class ErasurePlan
         }
     }
 
-    private async Task FindAlarmsAsync(CancellationToken cancel)
+    private async Task FindAlarmsAsync(AlarmSurvey survey, CancellationToken cancel)
     {
-        if (Events.Count == 0 && Names.Values.Count == 0) return;
-        var survey = await AlarmSurvey.ReadAsync(_context, cancel);
         var ids = Events.Select(one => $"{one.Id}").ToHashSet();
         var certain = new ErasedNames([.. Names.Values.Except(Others.Unfinished)]);
         var (first, last) = (TimeOf(_since, long.MinValue), TimeOf(_until, long.MaxValue));
@@ -148,6 +162,7 @@ internal sealed class ErasurePlan
             else if (hasName && !listed.Any(Others.Ids.Contains)) NamingAlarms.Add(alarm);
         }
 
+        RequireRoom(survey);
         var naming = NamingAlarms.Select(alarm => alarm.Id).ToHashSet();
         var cases = await survey.FindOpenCasesAsync(_search, Events, alarm => naming.Contains(alarm.Id) || MayOmitEvent(alarm), cancel);
         if (cases.Count == 0) return;
@@ -159,9 +174,27 @@ internal sealed class ErasurePlan
         ]);
     }
 
+    // The cores count exactly, and refuse the events beyond the limit. Below feature level 5, they would leave copies of the values.
+    private void RequireRoom(AlarmSurvey survey)
+    {
+        if (Events.Count == 0 || survey.Alarms.Count <= EventErasure.MaxChangedAlarms) return;
+        var listing = ListingAlarms.ToDictionary(alarm => alarm.Id);
+        var changed = survey.Alarms.Count(alarm => listing.ContainsKey(alarm.Id)
+            ? alarm.Revision > 1
+            : MayOmitEvent(alarm) || alarm.Links.Any(link => Names.OccursIn(link.Name) && IsOfPeriod(alarm)));
+        if (changed <= EventErasure.MaxChangedAlarms) return;
+        throw Failure.NotDone(
+            FormattableString.Invariant($"This would change {changed:N0} alarms, and the limit is {EventErasure.MaxChangedAlarms:N0}, ")
+            + "so nothing was erased. Erase the events in parts, with --since and --until.");
+
+        bool IsOfPeriod(AlarmInfo alarm) => AlarmSurvey.Overlaps(alarm, TimeOf(_since, long.MinValue), TimeOf(_until, long.MaxValue));
+    }
+
     // The cores then take its key.
     private bool MayOmitEvent(AlarmInfo alarm) => (alarm.EventsOmitted > 0 || alarm.Revision > 1)
         && AlarmSurvey.HasName(alarm, new([.. Selection.Matched.Values.Intersect(Names.Values)]))
         && AlarmSurvey.Overlaps(
-            alarm, Events.Min(one => Math.Min(one.Arrival, one.OwnTime)), Events.Max(one => Math.Max(one.Arrival, one.OwnTime)));
+            alarm,
+            _firstEvent ??= Events.Min(one => Math.Min(one.Arrival, one.OwnTime)),
+            _lastEvent ??= Events.Max(one => Math.Max(one.Arrival, one.OwnTime)));
 }

@@ -14,8 +14,14 @@ internal sealed class LedgerRecordSearch(OperationContext context, IReadOnlyList
 
     private long _examined;
 
-    /// <summary>Returns an audit record as an erasure names it.</summary>
+    /// <summary>Returns an entry as an erasure names it.</summary>
     public static ErasedRecord ToErased(LedgerRecord record) => new(record.Index, record.Time.ToUnixTimeSeconds());
+
+    /// <summary>Returns the line for entries that an erasure leaves; none without entries.</summary>
+    public static string[] Describe(string what, IEnumerable<LedgerRecord> records) =>
+        records.Select(one => FormattableString.Invariant($"{one.Index}")).ToList() is [_, ..] indexes
+            ? [$"{what} in the ledger (massif ledger erase --entry INDEX): {string.Join(' ', indexes)}"]
+            : [];
 
     /// <summary>Returns those that have been ordered by now, oldest first.</summary>
     public async Task<List<LedgerRecord>> ReadAsync(CancellationToken cancel)

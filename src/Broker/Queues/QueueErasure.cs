@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -69,6 +70,7 @@ internal sealed class QueueErasure
     {
         OutputItemHead.TryRead(item.Span, out var head);
         if (head.Kind == OutputItemKind.Alarm) return EraseFrom(head, Alarm.Read(item.Span[head.Length..]));
+        if (head.Kind == OutputItemKind.Decision) return EraseFrom(head, PastDecision.FromJson(item.Span[head.Length..]));
         if (head.Kind is not (OutputItemKind.Batch or OutputItemKind.Selection)) return null;
         var first = new EventId(_context.Parts.Domain.Nodes[head.Source.Stream.Source].Id, head.Source.Number, head.Seq, 0);
         return _erased.Touches(first) ? EraseFrom(head, _decoder.OfItem(default, item), first) : null;
@@ -81,6 +83,13 @@ internal sealed class QueueErasure
         _changed++;
         if (listsErased && alarm.Events.All(_erased.Contains)) return [];
         return ItemOf(head, head.Kind, alarm.Without(_erased.Contains, keepsAddresses: false).ToBytes(isDescribed: true));
+    }
+
+    private byte[]? EraseFrom(in OutputItemHead head, PastDecision decision)
+    {
+        if (!_erased.Contains(ErasedText.MarkOf(decision))) return null;
+        _changed++;
+        return ItemOf(head, head.Kind, ErasedText.RemainderOf(decision).Stored().ToJson());
     }
 
     private byte[]? EraseFrom(in OutputItemHead head, MessageBlock block, EventId first)

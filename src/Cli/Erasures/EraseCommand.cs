@@ -28,7 +28,8 @@ internal static class EraseCommand
             "erase",
             "Permanently delete the events that a query matches, in the whole retention (docs/operate/erasure.md). " +
             "It shows what it would delete, asks for confirmation, and waits until searches no longer find the events. " +
-            "It exits with 1 if notes, tables or settings still have the value, and lists them. " +
+            "It also erases the notes of closed cases that have the value. " +
+            "It exits with 1 if tables or settings still have it, and lists them: edit them, and run it again. " +
             "All other events stay provable. The ledger records who erased how many events and why, but not what. " +
             "Requires the role admin.")
         {

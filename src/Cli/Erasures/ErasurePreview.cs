@@ -27,6 +27,7 @@ internal static class ErasurePreview
         session.Say(session.Has(Feature.ErasedNames)
             ? Invariant($"Other alarms that lose the value: {plan.NamingAlarms.Count}. Audit records to erase: {plan.AuditRecords.Count}.")
             : $"WARNING: {Feature.ErasedNames.UpgradeMessage("erasing the value from audit records and other alarms requires")}");
+        if (plan.Written?.Describe().ToList() is [_, ..] written) ShowPlaces(session, "These have the value, and are erased too:", written);
         session.Say(ErasureStatusCommand.OutOfReach);
         if (session.IsDryRun && await new RemainingPlaces(session, plan, isCarriedOut: false).ListAsync(cancel) is [_, ..] places)
             ShowPlaces(session, "These would still have the value:", places);

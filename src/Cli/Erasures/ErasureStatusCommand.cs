@@ -15,7 +15,7 @@ internal static class ErasureStatusCommand
     public const string OutOfReach = "An erasure cannot reach: what outputs have sent, issued proofs and exports, kept evidence, "
         + "locked objects in the cold store, its replicas and snapshots, the sources, "
         + "and former instances of cores (replaced, and a warden's nodes/.ID/kept-EPOCH). "
-        + "Erase from each backup with --backup. massif erase lists the notes, tables and settings that still have the value.";
+        + "Erase from each backup with --backup. massif erase lists the tables and settings that still have the value.";
 
     public static Command Create()
     {

@@ -79,6 +79,10 @@ public sealed record AlarmCase(string Alarm, long Change)
     /// <summary>Gets the number of older notes that were discarded.</summary>
     public int NotesOmitted { get; init; }
 
+    /// <summary>Returns whether it is not closed, and acknowledged, assigned or commented. An erasure then spares its incident.</summary>
+    public bool IsWorkedOn() =>
+        State != AlarmState.Closed && (State == AlarmState.Acknowledged || Assignee is not null || Notes.Any(note => note.By is not null));
+
     /// <summary>Returns the state at a time.</summary>
     public AlarmState StateAt(DateTimeOffset now) =>
         State != AlarmState.Closed && SnoozedUntil > now ? AlarmState.Snoozed : State;

@@ -54,6 +54,9 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     /// <summary>The most characters in the lines of one decision, which leaves room for its signatures.</summary>
     public const int MaxListLength = 400 * 1024;
 
+    /// <summary>The most alarms that the events of one decision can change, apart from single revisions that list one of them.</summary>
+    public const int MaxChangedAlarms = 4_096;
+
     /// <summary>The code of an erasure in the history.</summary>
     public const string ChangeCode = "events.erased";
 
@@ -65,6 +68,10 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
 
     /// <summary>Gets what else has the erased value; null for nothing. With these, there may be no batches.</summary>
     public ErasedQuotes? Quotes { get; init; }
+
+    /// <summary>Gets whether it repeats an erasure after a restore. Open cases do not block it, because they are restored too.</summary>
+    /// <remarks>It requires <see cref="Feature.ErasedNames"/>.</remarks>
+    public bool IsRepeated { get; init; }
 
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static EventErasure? Parse(string text, ConfigErrors errors) => Parse(text, errors, allowsQuotes: true);
@@ -80,7 +87,8 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
             error = "a batch must be a position, a channel, a time in seconds and ascending indexes, as in: 1207 default 1798761600 0-5,9";
         if (error is null && batches.DistinctBy(batch => (batch.Position, batch.Channel)).Count() < batches.Count)
             error = "a channel of a batch is listed twice";
-        if (error is null) return new(written!.Reason, batches) { Quotes = (written as WithQuotes)?.Quotes };
+        var more = written as WithQuotes;
+        if (error is null) return new(written!.Reason, batches) { Quotes = more?.Quotes, IsRepeated = more?.Repeated == true };
         errors.Add(DecisionKind.Erasure, 0, "", error);
         return null;
     }
@@ -106,8 +114,8 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
         var erasures = parts.ConvertAll(part => new EventErasure(reason, part));
         foreach (var some in quotes?.Split() ?? [])
         {
-            // The largest quotes take less than half of a decision.
-            if (erasures is [.., { Quotes: null } last] && length <= MaxListLength / 2) erasures[^1] = last with { Quotes = some };
+            // The largest quotes take about half of a decision.
+            if (erasures is [.., { Quotes: null } last] && length <= MaxListLength / 4) erasures[^1] = last with { Quotes = some };
             else erasures.Add(new(reason, []) { Quotes = some });
         }
 
@@ -115,11 +123,13 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     }
 
     /// <summary>Returns the text of the decision.</summary>
-    public string ToText() => ApiJson.Write(new WithQuotes(Reason, [.. Batches.Select(batch => batch.ToString())], Quotes));
+    public string ToText() =>
+        ApiJson.Write(new WithQuotes(Reason, [.. Batches.Select(batch => batch.ToString())], Quotes, IsRepeated ? true : null));
 
     /// <summary>Returns the change for the history.</summary>
     public Change Describe() => Change.Of(ChangeCode, ("events", Events), ("reason", Reason))
-        .With(("audit_records", Quotes?.AuditRecords.Count), ("alarms", Quotes?.Alarms.Count));
+        .With(("audit_records", Quotes?.AuditRecords.Count), ("alarms", Quotes?.Alarms.Count))
+        .With(("decisions", Quotes?.Decisions?.Count), ("texts", Quotes?.Texts?.Count));
 
     private static string? FindError(Written written)
     {
@@ -135,6 +145,8 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     private static string? Render(Change change)
     {
         var quotes = change["audit_records"] is { } records ? $", audit records: {records}, alarms: {change["alarms"]}" : "";
+        if (change["decisions"] is { } decisions) quotes += $", decisions: {decisions}";
+        if (change["texts"] is { } texts) quotes += $", texts: {texts}";
         return change.Code == ChangeCode ? $"erasure ordered (events: {change["events"]}{quotes}): {change["reason"]}" : null;
     }
 
@@ -146,6 +158,12 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
             Invariant($"permanently erase audit records (count: {Quotes.AuditRecords.Count}) ")
                 + Invariant($"and the values in alarms (count: {Quotes.Alarms.Count})"),
         },
+        .. Quotes is null or { Decisions: null, Texts: null } ? [] : new[]
+        {
+            Invariant($"permanently erase decisions in the ledger (count: {Quotes.Decisions?.Count ?? 0}) ")
+                + Invariant($"and notes or other texts (count: {Quotes.Texts?.Count ?? 0})"),
+        },
+        .. IsRepeated ? new[] { "it repeats an earlier erasure, so open cases do not block it" } : [],
         $"reason: {Reason}",
     ];
 
@@ -160,6 +178,7 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     private record Written(string Reason, IReadOnlyList<string> Batches);
 
     private sealed record WithQuotes(
-        string Reason, IReadOnlyList<string> Batches, [property: JsonPropertyOrder(1)] ErasedQuotes? Quotes = null)
+        string Reason, IReadOnlyList<string> Batches, [property: JsonPropertyOrder(1)] ErasedQuotes? Quotes = null,
+        [property: JsonPropertyOrder(2)] bool? Repeated = null)
         : Written(Reason, Batches);
 }

@@ -91,9 +91,11 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
     /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
     public bool IsErasable => Commitment is not null
         && Kind is not (LeafKind.Seal or LeafKind.Epoch or LeafKind.Evidence or LeafKind.Redact)
-        && !(Kind is LeafKind.Decision or LeafKind.Change
-            && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision
-                or DecisionKind.Holds or DecisionKind.Erasure, ..]);
+        && !(Kind is LeafKind.Decision or LeafKind.Change && Fields is [var kind, ..] && IsPermanent(kind));
+
+    /// <summary>Returns whether the decisions of a kind cannot be erased.</summary>
+    public static bool IsPermanent(string kind) => kind is DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention
+        or LedgerDecision or DecisionKind.Holds or DecisionKind.Erasure;
 
     /// <summary>Gets the indexes that it names for erasure.</summary>
     public IEnumerable<long> Erases =>

@@ -39,6 +39,8 @@ internal sealed record QuoteSweep(long Through, List<long> Entries)
             var tenant = tenants[erasure.Record.Redacted] = (await reader.ReadLeafAsync(erasure.Record.Redacted, cancel)).Tenant;
             foreach (var named in erasure.Quotes!.AuditRecords)
                 if (TenantRecords.Is(await reader.ReadAsync(named.Entry, cancel), named, tenant)) entries.Add(named.Entry);
+            foreach (var named in erasure.Quotes.Decisions ?? [])
+                if (TenantRecords.IsDecision(await reader.ReadLeafAsync(named.Entry, cancel), named, tenant)) entries.Add(named.Entry);
         }
 
         var alarms = state.Unlinked.Where(one => one.Redaction > after && one.Redaction <= through)

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
@@ -63,6 +64,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         {
             OutputItemKind.Batch => EraseFromBatch(stored, erased.At(position)),
             OutputItemKind.Alarm => new(EraseFromAlarm(position, stored.Entry, erased)),
+            OutputItemKind.Decision or OutputItemKind.Incident => stored with { Entry = EraseText(position, stored.Entry, erased) },
             _ => stored,
         };
     }
@@ -95,9 +97,29 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         if (!listsErased && losses.Count == 0) return entry;
         var hasLostEvents = listsErased || losses.Exists(loss => loss.HasLostEvents);
         var rest = hasLostEvents ? alarm.Without(erased.IsErased, keepsAddresses: false) : alarm.WithoutLinks();
-        var data = rest.ToBytes(isDescribed: true);
-        return new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
+        return WithData(entry, rest.ToBytes(isDescribed: true));
     }
+
+    private FeedEntry EraseText(ulong position, in FeedEntry entry, Redactions erased)
+    {
+        var (losses, tenant) = (ListLosses(erased), entry.Head.Tenant);
+        if (ReadUnlinked().Count == 0) return entry;
+        if (entry.Head.Kind == OutputItemKind.Decision)
+        {
+            var decision = PastDecision.FromJson(entry.Data.Span);
+            return IsErased(ErasedText.MarkOf(decision)) ? WithData(entry, ErasedText.RemainderOf(decision).Stored().ToJson()) : entry;
+        }
+
+        var change = IncidentChange.Read(entry.Data.Span);
+        return change.Kind == IncidentChangeKind.Noted && IsErased(ErasedText.MarkOfNotes(entry.Head.Time))
+            ? WithData(entry, (change with { Text = ErasedText.Remainder }).ToBytes())
+            : entry;
+
+        bool IsErased(string mark) => losses[(tenant, mark)].Any(loss => position <= loss.Through);
+    }
+
+    private static FeedEntry WithData(in FeedEntry entry, byte[] data) =>
+        new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
 
     /// <summary>Returns, by the tenant and ID of an alarm, the last position before each redaction that has changed it.</summary>
     private ILookup<(int Tenant, string Id), (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Cep.Erasures;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -23,6 +24,12 @@ internal sealed class TenantRecords(LedgerReader reader, string tenant, bool isC
     /// <summary>Returns whether an entry is the audit record that an erasure of a tenant claims it to be.</summary>
     public static bool Is(LedgerEntry entry, ErasedRecord named, string tenant) =>
         entry.Leaf.When.ToUnixTimeSeconds() == named.Second && ReadOwn(entry, tenant) is not null;
+
+    /// <summary>Returns the same for a decision or a change, of a kind that an erasure may take.</summary>
+    public static bool IsDecision(Leaf leaf, ErasedRecord claimed, string tenant) =>
+        leaf is { Kind: LeafKind.Decision or LeafKind.Change, Fields: [var kind, ..] }
+        && (ErasedQuotes.IsCasework(kind) || ErasedQuotes.IsConfiguration(kind))
+        && (leaf.Tenant, leaf.When.ToUnixTimeSeconds()) == (tenant, claimed.Second);
 
     /// <summary>Returns a page.</summary>
     /// <exception cref="LedgerGapException">The copy lacks a part of it.</exception>
@@ -58,6 +65,12 @@ internal sealed class TenantRecords(LedgerReader reader, string tenant, bool isC
 
     private static LedgerRecord Describe(LedgerEntry entry) => new(entry.Index, entry.Leaf.Kind, entry.Leaf.When, entry.Leaf.Fields);
 
+    // The rows of a table are in base64, and large rule files and assets are compressed.
+    private static IEnumerable<string?> TextsOf(SignedText decision) =>
+        decision.Kind == DecisionKind.Tables && TableEdit.Parse(decision.Text, new())?.Part is { } part
+            ? [decision.Text, Encoding.UTF8.GetString(part.Content)]
+            : decision.Text.Split('\n').Where(PackedText.IsPacked).Select(line => PackedText.Unpack(line, out _)).Prepend(decision.Text);
+
     private bool MayBeOwn(Leaf leaf) =>
         leaf.IsErasable && (leaf.Tenant == tenant || leaf is { Kind: LeafKind.Audit, NamesTenant: false });
 
@@ -76,7 +89,7 @@ internal sealed class TenantRecords(LedgerReader reader, string tenant, bool isC
         {
             LeafKind.Audit => ReadOwn(entry, tenant)?.Details is { } details
                 && AuditRecord.QueryDetails.Any(name => names.OccursIn(details.GetValueOrDefault(name))),
-            LeafKind.Decision => SignedText.TryParse(data.Span, out var decision) && names.OccursIn(decision.Text),
+            LeafKind.Decision => SignedText.TryParse(data.Span, out var decision) && TextsOf(decision).Any(names.OccursIn),
             LeafKind.Change => PastDecision.FromJson(data.Span).Changes.Any(names.OccursIn),
             _ => names.OccursIn(JsonElement.Parse(data.Span)),
         };

@@ -36,6 +36,7 @@ internal static class AlarmFiles
         var changed = 0;
         foreach (var ticket in state.Tickets.Values)
         {
+            changed += ticket.Comments.RemoveAll(IsErased);
             var (rest, shown) = (new List<IncidentAlarm>(), new HashSet<string>());
             foreach (var before in ticket.Alarms)
             {
@@ -49,8 +50,11 @@ internal static class AlarmFiles
             (ticket.Alarms, ticket.ShownSteps) = (rest, [.. shown]); // A step names a target, also of an alarm that has moved away.
         }
 
+        changed += state.Rejected.RemoveAll(one => IsErased(one.Comment));
         AtomicFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(state, TicketJsonContext.Default.TicketState), isPrivate: true);
         return changed;
+
+        bool IsErased(TicketComment comment) => comment.Quotes is { } mark && erased.Contains(mark);
     }
 
     /// <summary>Returns the same alarm if it does not change, and null if it is deleted. Without its events, any may be erased.</summary>

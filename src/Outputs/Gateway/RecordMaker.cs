@@ -51,10 +51,12 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             case OutputItemKind.Decision:
                 var decision = PastDecision.FromJson(payload.Span);
                 Add(new($"change/{decision.Number}"), head.Time, decision, static (format, decision, to) => format.Write(to, decision));
+                Records[^1] = Records[^1] with { Quotes = [ErasedText.MarkOf(decision)] };
                 break;
             case OutputItemKind.Incident: // Only notifications receive it, and they read the binary form.
                 var id = $"incident/{position}/{Convert.ToHexStringLower(SHA256.HashData(payload.Span))[..32]}";
                 Add(new(id), head.Time, payload, static (_, bytes, to) => to.Write(bytes.Span));
+                Records[^1] = Records[^1] with { Quotes = [ErasedText.MarkOfNotes(head.Time)] };
                 break;
             case OutputItemKind.Fault:
                 var fault = NodeFault.FromJson(payload.Span);

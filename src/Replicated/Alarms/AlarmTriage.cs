@@ -92,6 +92,12 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     /// <summary>Gets or sets the cases of incidents; null without <see cref="Feature.Incidents"/>.</summary>
     internal ICasework? Casework { get; set; }
 
+    /// <summary>Gets the triage of all alarms, in the order of its last change.</summary>
+    internal IEnumerable<AlarmCase> Cases => _byChange.Values.Select(one => one.Value);
+
+    /// <summary>Gets the exceptions that have ended.</summary>
+    internal IEnumerable<AlarmException> EndedExceptions => _exceptions.Where(HasEnded).Select(one => one.Exception);
+
     /// <summary>Gets the number of the last change.</summary>
     internal long LastChange => _change;
 
@@ -231,6 +237,20 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         var at = _exceptions.FindIndex(one => one.Exception.Number == number);
         _exceptions[at] = _exceptions[at] with { Held = _exceptions[at].Held + events, LastHeld = _now };
     }
+
+    /// <summary>Deletes the text of a stored note.</summary>
+    internal void EraseNote(string alarm, int index)
+    {
+        var before = Find(alarm)!;
+        var notes = before.Notes.SetItem(index, before.Notes[index] with { Text = ErasedText.Remainder });
+        Put(before with { Change = ++_change, Notes = notes });
+    }
+
+    /// <summary>Deletes an exception.</summary>
+    internal void RemoveException(long number) => _change += _exceptions.RemoveAll(one => one.Exception.Number == number);
+
+    /// <summary>Deletes the exceptions that ended so long ago that no client sees them, and so none can name them for erasure.</summary>
+    internal void RemoveUnlistedExceptions() => _exceptions.RemoveAll(IsOld);
 
     /// <summary>Applies a valid action at an agreed time, in nanoseconds since 1970 UTC.</summary>
     internal void Apply(AlarmAction action, SignedText decision, long time)

@@ -152,6 +152,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     /// </summary>
     internal void Relay(CommandBook other) => other.Changed += state => Changed?.Invoke(state);
 
+    /// <summary>Forgets a command that has ended.</summary>
+    internal void Remove(string id) => _table.Remove(id);
+
     internal string? Validate(CommandRequest request, SignedText decision) => _checks.Validate(request, decision);
 
     /// <summary>Applies a valid request at an agreed time, in nanoseconds since 1970 UTC.</summary>

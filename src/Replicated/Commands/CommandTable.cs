@@ -58,6 +58,11 @@ internal sealed class CommandTable(DomainDescription domain, StateJson json)
         foreach (var kept in _byChange.Values.ToList()) Remove(kept);
     }
 
+    public void Remove(string id)
+    {
+        if (_commands.TryGetValue(id, out var kept)) Remove(kept);
+    }
+
     public IEnumerable<CommandRecord> OrderedFor((string By, string Target, bool IsSimulated) key) =>
         _ordered.GetValueOrDefault(key)?.Select(id => Find(id)!) ?? [];
 

@@ -84,6 +84,15 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes, string kind = DecisionKind.Commands) =>
         Add(new(0, TimeOf(time), TimeOf(time), who, kind, domain.Epoch, default), changes);
 
+    /// <summary>Deletes what a stored entry says was changed.</summary>
+    internal void Erase(long number)
+    {
+        var index = _decisions.FindIndex(one => one.Number == number);
+        var rest = ErasedText.RemainderOf(_decisions[index]);
+        if (!domain.Tenant.IsDefault) _bytes += SizeOf(rest) - SizeOf(_decisions[index]);
+        _decisions = _decisions.SetItem(index, rest);
+    }
+
     private static bool IsRestart(PastDecision entry, string line) =>
         entry.Changes.FirstOrDefault() == line || entry.Details is [{ Code: LostDecisions.Code }];
 

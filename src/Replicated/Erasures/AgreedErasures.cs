@@ -23,9 +23,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <summary>The most erasures that are listed, and the most of one tenant that are not done.</summary>
     public const int MaxListed = 256, MaxUnfinishedPerTenant = 64;
 
-    /// <summary>The most alarms of each kind in <see cref="ErasureState.Unlinked"/>. Others keep their ledger entries.</summary>
-    /// <remarks>From <see cref="Feature.ErasedCopies"/> on, each erasure has this room, and a tenant with so many must wait.</remarks>
-    public const int MaxUnlinked = 4_096;
+    /// <summary>The most alarms that an erasure's events add to <see cref="ErasureState.Unlinked"/>. More events are refused.</summary>
+    /// <remarks>A tenant with so many must wait. Before <see cref="Feature.ErasedCopies"/>, the list drops the excess.</remarks>
+    public const int MaxUnlinked = EventErasure.MaxChangedAlarms;
 
     /// <summary>With so many alarms in that list, all tenants must wait. One tenant cannot reach it.</summary>
     public const int MaxUnlinkedInAll = 8 * MaxUnlinked;
@@ -34,6 +34,11 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     public const int MaxQuotes = 32 * ErasedQuotes.MaxItems, MaxQuotesPerTenant = 4 * ErasedQuotes.MaxItems;
 
     private const int EntriesPerLeaf = 64; // The leaves of the right edge are in the replicated state, so each must be short.
+
+    private const string NotInLedger = "the ledger does not have all of these entries";
+
+    private const string TooManyAlarms =
+        "one erasure cannot change so many alarms; once it is done, erase the rest, in parts if necessary, with --since and --until";
 
     private readonly DomainDescription _domain;
     private readonly AgreedLedger _ledger;
@@ -132,6 +137,9 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     internal Rejection? CheckRoom(ushort tenant, EventErasure request)
     {
         if (request.Quotes is { } quotes && CheckRecords(tenant, quotes.AuditRecords) is { } rejection) return rejection;
+        if (request.Quotes is { } named && new TextEraser(_stateOf(tenant)!).FindRefusal(named) is { } refusal)
+            return new(RejectionCodes.Forbidden, refusal);
+        if (request.Quotes?.Decisions?.Any(one => one.Entry >= _ledger.Size) == true) return Rejection.Invalid(NotInLedger);
         var open = InEpoch.Erasures.Where(one => one.Batches.Count > 0).ToList();
         var own = open.FindAll(one => one.Tenant == tenant);
         // The digests of two erasures in one batch depend on their order.
@@ -157,24 +165,28 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         var begun = new StoredErasure(record, tenant, _ledger.LastRedaction ?? 0, [.. request.Batches.Select(batch => $"{batch}")], [])
         {
             Quotes = request.Quotes,
+            IsRepeated = request.IsRepeated ? true : null,
         };
         erasures.Add(EraseQuotes(begun, hasRedacted: false, ref state));
         Current = state with { Version = state.Version + 1, Erasures = erasures };
     }
 
     /// <summary>Lists the alarms that an erasure has changed with the last redaction.</summary>
-    private ErasureState WithUnlinked(ErasureState state, long erasure, IEnumerable<(AlarmId Id, bool HasLostEvents)> alarms)
+    private ErasureState WithUnlinked(ErasureState state, long erasure, IEnumerable<(AlarmId Id, bool HasLostEvents)> alarms) =>
+        WithUnlinked(state, erasure, alarms.Select(one => ($"{one.Id}", one.HasLostEvents)));
+
+    private ErasureState WithUnlinked(ErasureState state, long erasure, IEnumerable<(string Id, bool HasLostEvents)> alarms)
     {
         var (leaf, owner) = (_ledger.LastRedaction!.Value, AwaitsCopies ? erasure : default(long?));
-        var unlinked = alarms.Select(one => new UnlinkedAlarm($"{one.Id}", leaf, one.HasLostEvents) { Erasure = owner });
+        var unlinked = alarms.Select(one => new UnlinkedAlarm(one.Id, leaf, one.HasLostEvents) { Erasure = owner });
         var byKind = state.Unlinked.Concat(unlinked).GroupBy(one => (one.Erasure, one.HasLostEvents));
-        return state with { Unlinked = [.. byKind.SelectMany(alike => alike.Take(MaxUnlinked))] };
+        return state with { Unlinked = [.. byKind.SelectMany(alike => AwaitsCopies ? alike : alike.Take(MaxUnlinked))] };
     }
 
     // The state has no earlier entries. Each core checks their kind, their tenant and their time before it has them erased.
     private Rejection? CheckRecords(ushort tenant, IReadOnlyList<ErasedRecord> records)
     {
-        if (records.Any(one => one.Entry >= _ledger.Size)) return Rejection.Invalid("the ledger does not have all of these entries");
+        if (records.Any(one => one.Entry >= _ledger.Size)) return Rejection.Invalid(NotInLedger);
         return _stateOf(tenant)!.Get<AgreedHolds>().Current.Holds.FirstOrDefault(hold => records.Any(one => one.IsHeldBy(hold))) is { } held
             ? new(RejectionCodes.Forbidden, $"the legal hold {held.Name} covers these audit records; see: massif hold ls")
             : null;
@@ -204,8 +216,21 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (record.Refused > 0 && record.Refused == record.Events) return erasure with { Quotes = null };
         var tenant = _stateOf(erasure.Tenant)!;
         if (!hasRedacted) _ledger.Redact(record.Entry, tenant.Domain.Tenant, []); // The cores report their progress by these leaves.
-        state = WithUnlinked(state, record.Entry, new QuoteEraser(tenant, []).Clear(quotes.Alarms));
-        return erasure with { Record = record with { Redacted = _ledger.LastRedaction!.Value } };
+        state = WithUnlinked(state, record.Entry, new QuoteEraser(tenant, [], SparedBy(erasure)).Clear(quotes.Alarms));
+        // A hold may have come since the decision, or a case may be open again.
+        var texts = new TextEraser(tenant);
+        if (texts.FindRefusal(quotes) is not null) quotes = quotes with { Decisions = null, Texts = null };
+        state = WithUnlinked(state, record.Entry, texts.Run(quotes).Select(mark => (mark, false)));
+        return erasure with { Quotes = quotes with { Texts = null }, Record = record with { Redacted = _ledger.LastRedaction!.Value } };
+    }
+
+    private OpenCases? SparedBy(StoredErasure erasure) => ErasesNames && erasure.IsRepeated is null ? new(_stateOf(erasure.Tenant)!) : null;
+
+    /// <summary>Returns whether the state can list all alarms that some more redactions of an erasure change.</summary>
+    private static bool HasRoomFor(IReadOnlyList<AgreedRedaction> agreed, long erasure, ModuleSet tenant, ErasureState state)
+    {
+        var room = MaxUnlinked - state.Unlinked.Count(one => one.Erasure == erasure);
+        return tenant.Get<AlarmTriage>().Store.Count <= room || new QuoteEraser(tenant, agreed).CountUnlinked() <= room;
     }
 
     private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
@@ -231,13 +256,15 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         if (state.Erasures.FirstOrDefault(one => one.Record.Entry == post.Erasure) is not { Batches.Count: > 0 } before) return;
         var tenant = _stateOf(before.Tenant)!;
         var holds = tenant.Get<AgreedHolds>();
-        var round = new RedactionRound(before, _domain.Quorums, holds, new(tenant.Get<AlarmTriage>().Store, holds));
+        var spared = SparedBy(before);
+        var round = new RedactionRound(before, _domain.Quorums, holds, new(tenant.Get<AlarmTriage>().Store, holds), spared);
         foreach (var vote in post.Votes) round.Count(core, vote);
+        if (AwaitsCopies) round.Limit(agreed => HasRoomFor(agreed, post.Erasure, tenant, state), TooManyAlarms);
         var after = round.Result;
         if (round.Agreed.Count > 0)
         {
             _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
-            state = WithUnlinked(state, post.Erasure, new QuoteEraser(tenant, round.Agreed).Run());
+            state = WithUnlinked(state, post.Erasure, new QuoteEraser(tenant, round.Agreed, spared).Run());
         }
 
         // One that repeats an earlier erasure is done only when that is.

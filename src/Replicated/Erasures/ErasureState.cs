@@ -18,16 +18,17 @@ public sealed record ErasureState(
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
         .With<UnlinkedAlarm>("id redaction has_lost_events erasure")
-        .With<StoredErasure>("record tenant after batches votes quotes finished_by")
-        .With<ErasedQuotes>("audit_records alarms")
+        .With<StoredErasure>("record tenant after batches votes quotes finished_by is_repeated")
+        .With<ErasedQuotes>("audit_records alarms decisions texts")
+        .With<ErasedText>("kind number id")
         .With<ErasedRecord>("entry second")
         .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
         .With<StoredVote>("batch core finding digest")
         .With<ErasureReport>("progress entries deleted_here");
 }
 
-/// <summary>An alarm that has lost a link or events.</summary>
-/// <param name="Id">Its ID.</param>
+/// <summary>An alarm that has lost a link or events, or an erased text that outputs may have yet to send.</summary>
+/// <param name="Id">Its ID, or a mark of <see cref="ErasedText"/>.</param>
 /// <param name="Redaction">The ledger entry of the redaction.</param>
 /// <param name="HasLostEvents">Whether it has lost events, and with them its key.</param>
 public sealed record UnlinkedAlarm(string Id, long Redaction, bool HasLostEvents = false)
@@ -50,6 +51,9 @@ public sealed record StoredErasure(
 
     /// <summary>Gets the cores that have finished it while an earlier one of another tenant waits; null for none.</summary>
     public IReadOnlyList<string>? FinishedBy { get; init; }
+
+    /// <summary>Gets true for <see cref="EventErasure.IsRepeated"/>, and otherwise null.</summary>
+    public bool? IsRepeated { get; init; }
 
     /// <summary>Returns whether a core is among <see cref="FinishedBy"/>.</summary>
     public bool IsFinishedBy(string core) => FinishedBy?.Contains(core) == true;

@@ -18,7 +18,7 @@ namespace Massif.Replicated.Erasures;
 /// An alarm without other events is deleted. Any other loses what it has taken from single events, and the names in its key:
 /// its other events may spell them differently, or have expired.
 /// </remarks>
-internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction> agreed)
+internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction> agreed, OpenCases? spared = null)
 {
     private readonly QuoteFinder _finder = new(agreed);
     private readonly AlarmStore _store = state.Get<AlarmTriage>().Store;
@@ -42,6 +42,11 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
         return _unlinked;
     }
 
+    /// <summary>Returns the most alarms that <see cref="Run"/> would return. It changes nothing.</summary>
+    public int CountUnlinked() => _store.ListIds().Select(_store.ReadRevisions).Count(revisions => _finder.HasEvent(revisions)
+        ? !IsEvident(revisions)
+        : HasLookedUpName(revisions[^1]) || HasErasedLeaseOrLogin(revisions));
+
     /// <summary>Removes all values from some alarms that are not on hold, and from their copies in cases. Returns those alarms.</summary>
     public List<(AlarmId Id, bool HasLostEvents)> Clear(IEnumerable<string> alarms)
     {
@@ -60,28 +65,34 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
         var revisions = _store.ReadRevisions(id);
         if (_finder.HasEvent(revisions))
         {
-            // The ledger and the outputs recognize a revision that lists an erased event by themselves.
-            var isEvident = revisions is [{ Revision: 1 } only] && only.Events.Any(IsErased);
-            if (!isEvident) _unlinked.Add((id, HasLostEvents: true));
+            if (!IsEvident(revisions)) _unlinked.Add((id, HasLostEvents: true));
             EraseEvents(id, revisions);
         }
-        else if (_erasesNames && LooksUp(revisions[^1]) && _finder.NamesUser(revisions[^1]))
+        else if (HasLookedUpName(revisions[^1]))
         {
             Clear(id, revisions);
         }
         else if (_finder.HasLink(revisions))
         {
-            if (revisions.Exists(one => one.Links.Any(IsErasedLeaseOrLogin))) _unlinked.Add((id, HasLostEvents: false));
+            if (HasErasedLeaseOrLogin(revisions)) _unlinked.Add((id, HasLostEvents: false));
             _store.Replace(revisions.ConvertAll(one => WithLinks(one, one.Links.RemoveAll(_finder.IsSupplied))));
             _incidents.ForgetEntities(id);
         }
     }
+
+    // The ledger and the outputs recognize a revision that lists an erased event by themselves.
+    private bool IsEvident(List<Alarm> revisions) => revisions is [{ Revision: 1 } only] && only.Events.Any(IsErased);
+
+    private bool HasLookedUpName(Alarm alarm) => _erasesNames && LooksUp(alarm) && _finder.NamesUser(alarm);
+
+    private bool HasErasedLeaseOrLogin(List<Alarm> revisions) => revisions.Exists(one => one.Links.Any(IsErasedLeaseOrLogin));
 
     private bool LooksUp(Alarm alarm) => _correlation.Rules.Find(alarm.RuleId)?.Search is ScheduledSearch { Lookups.IsEmpty: false };
 
     private void Clear(AlarmId id, List<Alarm> revisions)
     {
         if (_held.Contains(revisions[^1])) return;
+        if (spared?.Has(id) == true) return;
         _store.Replace(revisions.ConvertAll(one => WithLinks(one.Without(IsErased, keepsAddresses: false), [])));
         _incidents.ForgetEntities(id);
         _shortenedKeys[id] = [];

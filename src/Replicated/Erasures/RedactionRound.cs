@@ -18,7 +18,8 @@ internal sealed record AgreedRedaction(Redaction Redaction, long First, long Las
 /// <param name="quorums">The number of cores and of faults.</param>
 /// <param name="holds">The legal holds of the erasure's tenant.</param>
 /// <param name="alarms">The alarms that they cover.</param>
-internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds, HeldAlarms alarms)
+/// <param name="spared">The open cases; null if they do not block it.</param>
+internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, AgreedHolds holds, HeldAlarms alarms, OpenCases? spared)
 {
     private const string Misnamed = "the decision names events that their batch does not have in that channel";
 
@@ -54,6 +55,18 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         Settle(events, vote, redaction);
     }
 
+    /// <summary>Refuses the later half of the settled redactions, until the rest meet a condition.</summary>
+    public void Limit(Func<IReadOnlyList<AgreedRedaction>, bool> fits, string refusal)
+    {
+        while (Agreed.Count > 0 && !fits(Agreed))
+        {
+            var excess = Agreed[(Agreed.Count / 2)..];
+            Agreed.RemoveRange(Agreed.Count / 2, excess.Count);
+            Refuse(excess.Sum(one => one.Redaction.Indexes.Length), refusal);
+            _record = _record with { Unsealed = _record.Unsealed - excess.Count(one => one.Redaction is { Replaces: null, Batch: { } }) };
+        }
+    }
+
     // Even with f + 1 votes, a line can erase only what an administrator has signed.
     private static bool IsAbout(ErasedEvents events, BatchFinding finding, Redaction? redaction)
     {
@@ -87,15 +100,21 @@ internal sealed class RedactionRound(StoredErasure erasure, Quorums quorums, Agr
         if (vote.Finding == BatchFinding.Repeated) return;
         var agreed = redaction is null ? null : new AgreedRedaction(redaction, vote.First, vote.Last, vote.Traces);
         var withoutRedaction = vote.Finding == BatchFinding.Held ? holds.RefusalByVote : Misnamed;
-        if ((agreed is null ? withoutRedaction : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed)) is { } refusal)
+        var refusal = agreed is null
+            ? withoutRedaction
+            : FindHold(events, vote)?.Message ?? alarms.FindRefusal(agreed) ?? spared?.FindRefusal(agreed);
+        if (refusal is not null)
         {
-            _record = _record with { Refused = _record.Refused + count, Refusal = _record.Refusal ?? refusal };
+            Refuse(count, refusal);
             return;
         }
 
         if (vote.Finding == BatchFinding.Unsealed) _record = _record with { Unsealed = _record.Unsealed + 1 };
         Agreed.Add(agreed!);
     }
+
+    private void Refuse(int events, string refusal) =>
+        _record = _record with { Refused = _record.Refused + events, Refusal = _record.Refusal ?? refusal };
 
     // The signer may have lied about the time, and a hold may have come since. Nobody vouches for the time of absent events.
     private Rejection? FindHold(ErasedEvents events, BatchVote vote) => vote.Finding == BatchFinding.Absent

@@ -53,6 +53,9 @@ public sealed class EarlierRules(DomainDescription? domain = null)
     /// <summary>Drops the oldest version.</summary>
     internal void RemoveOldest() => _versions = _versions.RemoveAt(0);
 
+    /// <summary>Drops a version.</summary>
+    internal void Remove(long number) => _versions = _versions.RemoveAll(one => one.Version.Number == number);
+
     /// <summary>Adds a version.</summary>
     /// <param name="before">The rules until now. Their text is empty for those of the nodes' own files.</param>
     /// <param name="next">The new rules.</param>

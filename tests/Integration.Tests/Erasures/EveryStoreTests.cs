@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Massif.Integration.Tests.Agents;
 using Massif.Provisioning;
 using static Massif.Integration.Tests.Erasures.ErasureCommands;
@@ -45,6 +46,7 @@ public sealed class EveryStoreTests : IAsyncLifetime
         using (var agent = It.StartAgent("web"))
         {
             await PlantAsync();
+            await WriteAsync();
             await It.StopHereAsync("gateway1");
             Assert.Equal(0, await agent.TerminateAsync());
         }
@@ -57,6 +59,7 @@ public sealed class EveryStoreTests : IAsyncLifetime
         Assert.Contains(Subject, await ExportColdAsync(), StringComparison.Ordinal);
 
         await EraseAsync();
+        await EditAndEraseAgainAsync();
         await It.AwaitAsync("gateway1", "erase", "status");
         Webhook.Requests.Clear();
         _isWebhookUp = true;
@@ -97,6 +100,7 @@ public sealed class EveryStoreTests : IAsyncLifetime
         await It.JoinAgentAsync("web");
 
         Webhook.Fault = Respond;
+        await It.RunAsync("output", "add", "changes", "--send", "changes", "--to", "webhook", $"url={Webhook.Url}/changes", "gzip=false");
         foreach (var (name, content) in new[] { ("events", "events"), ("alarms", "alarms"), ("notices", "incidents"), ("picky", "events") })
             await It.RunAsync("output", "add", name, "--send", content, "--to", "webhook", $"url={Webhook.Url}/{name}", "gzip=false");
 
@@ -145,15 +149,44 @@ public sealed class EveryStoreTests : IAsyncLifetime
 
     private async Task EraseAsync()
     {
-        var (_, output, error) = await It.TryAsync("erase", Subject, "--reason", "Request 14", "--yes");
+        var (code, output, error) = await It.TryAsync("erase", Subject, "--reason", "Request 14", "--yes");
         Assert.True(output.Contains($"Events erased: {Planted}.", StringComparison.Ordinal), output + error);
+        Assert.Matches("(?s)erased too:.*a note of.*an attached search of.*in the history.*in the ledger.*still have", error);
+        var remaining = error[error.IndexOf("still have the value:", StringComparison.Ordinal)..];
+        Assert.True(code == 1 && remaining.Contains("the table owners", StringComparison.Ordinal), error);
+        Assert.DoesNotContain("incident", remaining, StringComparison.Ordinal);
+    }
+
+    private async Task EditAndEraseAgainAsync()
+    {
+        await SetOwnerAsync(Bystander);
+        await It.RunAsync("erase", Subject, "--reason", "Request 14", "--yes");
+    }
+
+    /// <summary>An analyst puts the name into a case, which is then closed, and into a table.</summary>
+    private async Task WriteAsync()
+    {
+        var alarms = await It.AwaitAsync("by-user", "alarm", "ls", "--json");
+        var alarm = JsonElement.Parse(alarms.Split('\n').First(line => line.Contains("by-user", StringComparison.Ordinal)));
+        var (id, incident) = (alarm.GetProperty("id").GetString()!, alarm.GetProperty("incident").GetString()!);
+        await It.RunAsync("alarm", "comment", id, "--text", $"Called {Subject}");
+        await It.RunAsync("incident", "attach", incident, "--search", $"user.name:{Subject}", "--yes");
+        await It.RunAsync("incident", "close", incident, "--text", $"It was {Subject}", "--yes");
+        await SetOwnerAsync(Subject);
+    }
+
+    private async Task SetOwnerAsync(string user)
+    {
+        await File.WriteAllTextAsync(It.At("owners.csv"), $"host,owner\nweb-1,{user}\n");
+        await It.RunAsync("table", "set", "owners", It.At("owners.csv"), "--key", "host");
     }
 
     // An erased block stays until its segment is offloaded.
     private async Task<bool> IsDoneAsync()
     {
         await It.TryAsync("archive", "offload");
-        return (await It.TryAsync("erase", "status", "--json")).Output.Contains("\"stage\":\"done\"", StringComparison.Ordinal);
+        var status = (await It.TryAsync("erase", "status", "--json")).Output;
+        return status.Contains("\"stage\":\"done\"", StringComparison.Ordinal) && !Regex.IsMatch(status, "\"(hidden|verifying)\"[,}]");
     }
 
     private async Task CheckSentAsync()

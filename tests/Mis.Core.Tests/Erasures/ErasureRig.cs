@@ -110,7 +110,8 @@ internal sealed class ErasureRig : ILedgerStore, ILedgerSource
         new BatchVoter(events, DomainTenant.DefaultName, Redactions) { Holds = Test.State.Get<AgreedHolds>().Current.Holds }
             .Vote([StoredOf(events)], hasSeal ? SealOf(events) : null);
 
-    public string? Order(string kind, string text) => Test.Order(_rig.Sign(kind, "operator", text), Second)?.Code;
+    public string? Order(string kind, string text) =>
+        Test.Order(_rig.Sign(kind, "operator", text) with { Signature = new byte[64] }, Second)?.Code; // Or its entry would not parse.
 
     public string? OrderIn(string tenant, string kind, string text)
     {

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Outputs.Tests.Erasures;
 
 namespace Massif.Outputs.Tests.Tickets;
@@ -16,6 +17,19 @@ public sealed class TicketQueueTests
         it.Proxy = null;
         await it.RunAsync();
         Assert.Equal((2, 0), it.TakeCounts());
+    }
+
+    [Fact]
+    public async Task An_erased_note_is_not_sent()
+    {
+        await using var it = await TicketRig.StartAsync("jira");
+        var alarm = it.Raise();
+        var note = it.Of(alarm, IncidentChangeKind.Noted, "ask jdoe");
+        await it.WriteAsync(it.Of(alarm), note);
+        var folder = Path.GetDirectoryName(it.StateFile)!;
+        Assert.True(Erased.IsIn(folder, "jdoe"));
+        Erased.From(folder, Erased.Page(9) with { Alarms = [ErasedText.MarkOfNotes(note.Time)] });
+        Assert.False(Erased.IsIn(folder, "jdoe"));
     }
 
     [Fact]

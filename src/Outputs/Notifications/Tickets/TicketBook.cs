@@ -85,7 +85,10 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
 
     /// <summary>Returns the record that makes the book try again.</summary>
     public OutputRecord RecordOf(TicketRejection one) =>
-        new(new($"ticket/{one.Incident}/{one.Comment.Reference}"), Get(one.Incident).Seen, Encoding.UTF8.GetBytes(one.Comment.Text));
+        new(new($"ticket/{one.Incident}/{one.Comment.Reference}"), Get(one.Incident).Seen, Encoding.UTF8.GetBytes(one.Comment.Text))
+        {
+            Quotes = one.Comment.Quotes is { } mark ? [mark] : null,
+        };
 
     /// <summary>Takes a record. Returns the reason if it is rejected.</summary>
     public string? Add(OutputRecord record)
@@ -187,7 +190,9 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
         {
             // Quoted lines cannot be quick actions or formulas, or pass for the gateway's own.
             var quote = change.Text.Length == 0 ? "" : $":\n| {change.Text.ReplaceLineEndings("\n| ")}";
-            Queue(target, TicketComment.Of($"{what} by {(change.By.Length > 0 ? change.By : "Massif")}{quote}", id));
+            var comment = TicketComment.Of($"{what} by {(change.By.Length > 0 ? change.By : "Massif")}{quote}", id);
+            var isNote = change.Kind == IncidentChangeKind.Noted;
+            Queue(target, comment with { Quotes = isNote ? Contracts.ErasedText.MarkOfNotes(change.Time) : null });
             target.Seen = change.Time;
         }
     }

@@ -29,6 +29,9 @@ internal sealed record TicketComment(string Text, string Reference)
 {
     public static TicketComment None { get; } = new("", "update");
 
+    /// <summary>For a note, the mark by which an erasure names it.</summary>
+    public string? Quotes { get; init; }
+
     public static TicketComment Of(string text, string cause) => new(text, $"massif-{DigestOf(cause)[..16]}");
 
     public static string DigestOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..32];
