@@ -2,10 +2,11 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Get.Unwrapping;
 
 namespace Massif.Get.Framing;
 
-/// <summary>The records of one message that is an envelope, while it arrives. Each gets the syslog header of the message.</summary>
+/// <summary>The records of one message that is an envelope, while it arrives. Each gets its syslog header or container wrapper.</summary>
 public sealed class MessageRecords : IMessageFraming
 {
     private const int HeaderBytesMax = 512;
@@ -35,15 +36,20 @@ public sealed class MessageRecords : IMessageFraming
     /// <param name="message">The message.</param>
     /// <param name="isCut">Whether it has lost its end.</param>
     /// <param name="known">What the input knows of it.</param>
-    public static List<byte[]>? Split(ReadOnlySpan<byte> message, bool isCut, MessageFacts? known)
+    /// <param name="bytesMax">The longest record, with its header.</param>
+    public static List<byte[]>? Split(ReadOnlySpan<byte> message, bool isCut, MessageFacts? known, int bytesMax = EventDraft.RawBytesMax)
     {
         if (known is { Forwarded.IsEmpty: false } or { Text.IsEmpty: false }) return null;
-        if (Open(message, !isCut, EventDraft.RawBytesMax, known?.MayHaveHeader != false) is not { } records) return null;
+        if (Open(WithoutEscapes(message), !isCut, bytesMax, known?.MayHaveHeader != false) is not { } records) return null;
         records.End();
         var all = new List<byte[]>();
         while (records.TryRead(out var record)) all.Add(record.Bytes.ToArray());
         return all.Count > 0 ? all : null;
     }
+
+    /// <summary>Returns whether the first bytes of a message without a syslog header begin an envelope.</summary>
+    public static bool Begins(ReadOnlySpan<byte> start) =>
+        Open(WithoutEscapes(start), isWhole: false, EventDraft.RawBytesMax, mayHaveHeader: false) is not null;
 
     /// <inheritdoc />
     public void Push(ReadOnlySpan<byte> chunk) => _received.Add(chunk);
@@ -85,11 +91,18 @@ public sealed class MessageRecords : IMessageFraming
         if (at < 0) return null;
         if (start[..at].TrimEnd(" \t\r\n"u8) is [.., (byte)'['] list) at = list.Length - 1;
         EnvelopeCutter.TryTake(start[at..], default, bytesMax, isFinal: true, out var opening);
-        if (opening == default || (at > 0 && !(mayHaveHeader && IsHeader(start[..at])))) return null;
+        if (opening == default) return null;
+        if (at > 0 && !ContainerLine.IsCriHeader(start[..at]) && !(mayHaveHeader && IsHeader(start[..at]))) return null;
         var records = new MessageRecords(start[..at].ToArray(), bytesMax - at, opening.Next);
         records.Push(start[(at + opening.End)..]);
         return records;
     }
+
+    private static ReadOnlySpan<byte> WithoutEscapes(ReadOnlySpan<byte> message) =>
+        message.StartsWith("{\"log\":\""u8) && (message.IndexOf("[{"u8) >= 0 || message.IndexOf("[ {"u8) >= 0)
+        && ContainerLine.DockerAsCri(message) is { } plain
+            ? plain
+            : message;
 
     /// <summary>Other text before an envelope must not be repeated, or whoever ends a line with one could multiply that line.</summary>
     private static bool IsHeader(ReadOnlySpan<byte> text)

@@ -20,6 +20,15 @@ internal static class ContainerLine
         _ => false,
     };
 
+    /// <summary>Returns whether a text is exactly the CRI wrapper of a whole line.</summary>
+    public static bool IsCriHeader(ReadOnlySpan<byte> text) => text.EndsWith(" F "u8) && text.Length > 20
+        && IsoTimestamp.Read(text, 0).Length == text.Length - " stdout F ".Length && IsStream(text[^"stdout F ".Length..^" F ".Length]);
+
+    /// <summary>Returns a line of Docker with the wrapper of CRI, in which its text has no escapes; null for any other line.</summary>
+    public static byte[]? DockerAsCri(ReadOnlySpan<byte> text) => TryReadDocker(text, out var log, out var time, out var stream)
+        ? [.. time, (byte)' ', .. stream, .. " F "u8, .. JsonEscapes.Remove(log)]
+        : null;
+
     private static bool TryCri(ref ReadOnlySpan<byte> text, EventDraft draft)
     {
         var end = text.IndexOf((byte)' ');
@@ -35,7 +44,18 @@ internal static class ContainerLine
 
     private static bool TryDocker(ref ReadOnlySpan<byte> text, EventDraft draft)
     {
-        ReadOnlySpan<byte> log = [], time = [], stream = [];
+        if (!TryReadDocker(text, out var log, out var time, out _)) return false;
+        if (draft.Time is null && IsoTimestamp.Read(time, 0) is { Length: > 0 } claimed) claimed.Set(time, draft);
+        text = JsonEscapes.Remove(log);
+        if (!text.EndsWith("\n"u8)) draft.Flags |= EventFlags.Truncated;
+        text = text.TrimEnd("\r\n"u8);
+        return true;
+    }
+
+    private static bool TryReadDocker(
+        ReadOnlySpan<byte> text, out ReadOnlySpan<byte> log, out ReadOnlySpan<byte> time, out ReadOnlySpan<byte> stream)
+    {
+        log = time = stream = [];
         try
         {
             for (var fields = new JsonFields(text); fields.MoveNext();)
@@ -51,12 +71,7 @@ internal static class ContainerLine
             return false;
         }
 
-        if (log.IsEmpty || !IsStream(stream)) return false;
-        if (draft.Time is null && IsoTimestamp.Read(time, 0) is { Length: > 0 } claimed) claimed.Set(time, draft);
-        text = JsonEscapes.Remove(log);
-        if (!text.EndsWith("\n"u8)) draft.Flags |= EventFlags.Truncated;
-        text = text.TrimEnd("\r\n"u8);
-        return true;
+        return !log.IsEmpty && IsStream(stream);
     }
 
     private static bool IsStream(ReadOnlySpan<byte> name) => name.SequenceEqual("stdout"u8) || name.SequenceEqual("stderr"u8);

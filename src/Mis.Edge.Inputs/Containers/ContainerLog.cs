@@ -97,6 +97,8 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
 
     private static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
 
+    private readonly EnvelopeRoom _room = new();
+
     /// <summary>Reads until the container has ended. Returns false if the engine does not know it any more.</summary>
     /// <param name="followed">The container, with its position.</param>
     /// <param name="cancel">Ends it.</param>
@@ -105,7 +107,7 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
     {
         await using var stream = await engine.LogsAsync(followed.Container.Id, followed.Position.Since, cancel);
         if (stream is null) return false;
-        var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax, followed.Position.Open);
+        var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax, followed.Position.Open, _room);
         var messages = new ContainerMessages(followed, options, context, origins);
         var (buffer, lines) = (new byte[BufferBytes], new List<LogLine>());
         try
@@ -115,6 +117,7 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
                 Cut(cutter, buffer.AsSpan(0, length), lines);
                 foreach (var line in lines) await messages.AddAsync(line);
                 lines.Clear();
+                cutter.ReturnRoom();
                 if (cutter.EngineError is { } error) throw new IOException($"the container engine reported: {error}");
             }
 
@@ -124,6 +127,10 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
         {
             await messages.FlushAsync(); // The engine may never get past this place.
             throw;
+        }
+        finally
+        {
+            cutter.ReturnRoom(hasEnded: true);
         }
 
         await messages.FlushAsync();

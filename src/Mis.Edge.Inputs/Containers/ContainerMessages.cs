@@ -56,7 +56,7 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
         message.Text.Write(line.Text);
         message.Text.Write("\n"u8);
         message.End = after;
-        if (open is not null) await FlushAsync(source, open);
+        if (open is not null || line.Text.Length > options.Messages.BytesMax) await FlushAsync(source, open);
     }
 
     /// <summary>Passes on the unfinished messages, the older one first.</summary>
@@ -98,7 +98,7 @@ internal sealed class ContainerMessages(FollowedContainer followed, ContainersOp
     {
         if (text.Length == 0) return;
         var facts = ContainerLog.FactsOf(followed.Container) with { Time = time };
-        await context.Sink.MarkedMessage(context.Number, text, time is null ? default : mark, facts); // Only a time identifies a line.
+        await context.PassAsync(text, options.Messages.BytesMax, time is null ? default : mark, facts); // Only a time identifies a line.
     }
 
     private sealed class Unfinished(long? time)

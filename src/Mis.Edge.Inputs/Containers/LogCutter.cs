@@ -3,6 +3,8 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using Massif.Events;
+using Massif.Get.Framing;
+using Massif.Mis.Edge.Inputs.Positions;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 
@@ -28,14 +30,15 @@ internal readonly record struct OpenLine(int Source, SourcePosition Place, long 
 /// <param name="hasTerminal">Whether the container has a terminal.</param>
 /// <param name="bytesMax">The largest line in bytes.</param>
 /// <param name="open">Lines that end where the log ended before.</param>
-internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<OpenLine>? open = null)
+/// <param name="room">Lets an envelope be longer than that; null if none may be.</param>
+internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<OpenLine>? open = null, EnvelopeRoom? room = null)
 {
     private const int HeaderBytes = 8;
     private const int TimeBytesMax = 40;
     private const int ErrorSource = 3;
     private const int ErrorBytesMax = 500;
 
-    private readonly Part[] _parts = [new(0, bytesMax, open ?? []), new(1, bytesMax, open ?? [])];
+    private readonly Part[] _parts = [new(0, bytesMax, open ?? [], room), new(1, bytesMax, open ?? [], room)];
     private readonly byte[] _header = new byte[HeaderBytes];
     private ArrayBufferWriter<byte>? _error; // Set from the start of an error frame.
     private int _headerLength;
@@ -100,6 +103,12 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
         return part is not null;
     }
 
+    /// <summary>Returns the room of the lines that were read and passed on, or of all lines if reading has ended.</summary>
+    public void ReturnRoom(bool hasEnded = false)
+    {
+        foreach (var part in _parts) part.ReturnRoom(hasEnded);
+    }
+
     private void ReadHeader(ref ReadOnlySpan<byte> bytes)
     {
         var taken = Math.Min(HeaderBytes - _headerLength, bytes.Length);
@@ -115,10 +124,12 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
     }
 
     /// <summary>The line of one source that is being read.</summary>
-    private sealed class Part(int source, int bytesMax, IReadOnlyList<OpenLine> open)
+    private sealed class Part(int source, int bytesMax, IReadOnlyList<OpenLine> open, EnvelopeRoom? room)
     {
-        private readonly ArrayBufferWriter<byte> _text = new();
         private readonly byte[] _time = new byte[TimeBytesMax];
+        private ArrayBufferWriter<byte> _text = new();
+        private bool _isEnvelope;
+        private int _endedEnvelopes;
         private int _timeLength;
         private bool _inTime = true;
         private long? _at;
@@ -134,6 +145,12 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
         public OpenLine? AsOpen => _at is null ? null : new(source, _place, _length, _until);
 
         public void BeginFrame() => _inTime = true;
+
+        public void ReturnRoom(bool hasEnded)
+        {
+            room?.Return(_endedEnvelopes + (hasEnded && _isEnvelope ? 1 : 0));
+            (_endedEnvelopes, _isEnvelope) = (0, _isEnvelope && !hasEnded);
+        }
 
         /// <summary>Returns how many of the bytes belong to this line.</summary>
         public int Add(ReadOnlySpan<byte> bytes)
@@ -158,6 +175,7 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
             if (text.EndsWith("\r"u8)) text = text[..^1]; // A terminal ends its lines so.
             var line = new LogLine(source, _at, text.ToArray());
             _text.ResetWrittenCount();
+            if (_isEnvelope) (_text, _isEnvelope, _endedEnvelopes) = (new(), false, _endedEnvelopes + 1);
             (_inTime, _at, _length, _lengthMax) = (true, null, 0, long.MaxValue);
             return line;
         }
@@ -187,6 +205,14 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
                 if (line.Source == source && line.Place == _place) _lengthMax = line.Bytes;
         }
 
-        private void AddText(ReadOnlySpan<byte> bytes) => _text.Write(bytes[..Math.Min(bytes.Length, bytesMax + 1 - _text.WrittenCount)]);
+        private void AddText(ReadOnlySpan<byte> bytes)
+        {
+            var fitting = Math.Clamp(bytesMax + 1 - _text.WrittenCount, 0, bytes.Length);
+            _text.Write(bytes[..fitting]);
+            if (fitting > 0 && _text.WrittenCount > bytesMax)
+                _isEnvelope = MessageRecords.Begins(_text.WrittenSpan) && room?.TryTake() == true;
+            if (!_isEnvelope) return;
+            _text.Write(bytes.Slice(fitting, Math.Min(bytes.Length - fitting, LongEnvelopes.BytesMax + 1 - _text.WrittenCount)));
+        }
     }
 }

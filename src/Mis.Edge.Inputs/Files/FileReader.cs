@@ -1,4 +1,5 @@
 using Massif.Get.Evtx;
+using Massif.Get.Framing;
 using Massif.Get.Tables;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Processing.LogFiles;
@@ -33,13 +34,15 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
     public const int BufferBytes = FilePosition.MarkedBytesMax + (2 * MessageOptions.BytesLimitMax);
 
     /// <summary>The memory for reading, in bytes. All files share it.</summary>
-    public const int MemoryBytes = 6 * BufferBytes;
+    public const int MemoryBytes = (6 * BufferBytes) + (3 * EnvelopeWindowBytes);
 
     private const int FirstSampleBytes = 4096;
+    private const int EnvelopeWindowBytes = 2 * LongEnvelopes.BytesMax; // With the wrappers of its lines.
 
-    private readonly byte[] _buffer = new byte[2 * BufferBytes];
     private readonly ConvertedText _converted = new(BufferBytes);
     private readonly LogSplitter _splitter = new(options.Messages.BytesMax, options.Lines, WindowBytes);
+    private readonly LogSplitter _envelopes = new(LongEnvelopes.BytesMax, lines: null, EnvelopeWindowBytes); // Those of containers.
+    private byte[] _buffer = new byte[2 * BufferBytes];
     private long _skipped;
 
     /// <summary>Gets how many bytes of messages were skipped, because the messages were too long.</summary>
@@ -57,7 +60,8 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         // The marked bytes are read together with the new ones. So the new ones surely follow them, even if the file changes now.
         var position = file.Position;
         var start = position.MarkedBytes;
-        var capacity = file.Form.Utf16 is null ? BufferBytes : _buffer.Length;
+        var capacity = file.IsAtEnvelope ? start + EnvelopeWindowBytes : file.Form.Utf16 is null ? BufferBytes : 2 * BufferBytes;
+        if (_buffer.Length < capacity) _buffer = new byte[FilePosition.MarkedBytesMax + EnvelopeWindowBytes];
         var length = Fill(file, position.Offset - start, capacity);
         if (length < start || FilePosition.MarkOf(_buffer.AsSpan(0, start)) != position.Mark) return ReadResult.OtherContents;
         // After the read, so that it covers these bytes. At offset 0, nothing else would show that the file was written anew.
@@ -71,12 +75,13 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         var hasMore = length == capacity || !isWhole;
         if (hasMore) end = FileEnd.Open; // The end of the buffer is not that of the file.
         var place = new LogPlace(isConverted ? ConvertedText.Start : start, position.Skips, position.Joined, position.Envelope);
+        var splitter = _splitter;
         try
         {
-            while (!cancel.IsCancellationRequested && _splitter.TryTake(text, place, end, out var part))
+            while (!cancel.IsCancellationRequested && (splitter = ChooseSplitter()).TryTake(text, place, end, out var part))
             {
                 var message = table.Read(part.Message);
-                if (!message.IsEmpty) await context.Sink.MarkedMessage(context.Number, message.ToArray(), MarkOf(part), file.Facts);
+                if (!message.IsEmpty) await context.PassAsync(message.ToArray(), options.Messages.BytesMax, MarkOf(part), file.Facts);
                 if (part.Skipped > 0) Interlocked.Add(ref _skipped, part.Skipped);
                 (place, file.AwaitsRestSince) = (part.Next, null);
                 if (end is FileEnd.Overdue or FileEnd.StreamQuiet) end = FileEnd.Open; // A later message gets its own time.
@@ -95,9 +100,12 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
                 };
         }
 
-        if (file.Continuations != _splitter.Continuations) (file.Continuations, file.AwaitsRestSince) = (_splitter.Continuations, null);
-        file.AwaitsRestSince = _splitter.AwaitsRest ? file.AwaitsRestSince ?? context.Time.GetTimestamp() : null;
+        file.IsAtEnvelope = splitter == _envelopes;
+        if (file.Continuations != splitter.Continuations) (file.Continuations, file.AwaitsRestSince) = (splitter.Continuations, null);
+        file.AwaitsRestSince = splitter.AwaitsRest ? file.AwaitsRestSince ?? context.Time.GetTimestamp() : null;
         return hasMore || cancel.IsCancellationRequested ? ReadResult.More : ReadResult.AtEnd;
+
+        LogSplitter ChooseSplitter() => !isConverted && !place.Skips && BeginsEnvelope(text.Span[place.At..]) ? _envelopes : _splitter;
 
         int RawOffsetOf(int at) => isConverted ? _converted.RawOffsetOf(at) : at;
 
@@ -129,7 +137,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         if (file.Form.IsCertain || head.Length < FirstSampleBytes) return;
         // After copytruncate a file can begin with a hole of any size. Then the text near the position decides.
         var from = head.ContainsAnyExcept((byte)0) ? 0 : Math.Max(0, file.Position.Offset - FirstSampleBytes) & ~1L;
-        file.Form = TextForm.Of(_buffer.AsSpan(0, Fill(file, from, _buffer.Length)));
+        file.Form = TextForm.Of(_buffer.AsSpan(0, Fill(file, from, 2 * BufferBytes)));
     }
 
     private static async Task<bool> TryAsync(Task query, CancellationToken cancel)
@@ -143,6 +151,18 @@ internal sealed class FileReader(FilesOptions options, InputContext context, Inp
         {
             return false;
         }
+    }
+
+    /// <summary>Returns whether the next line is a container's, and begins an envelope that may exceed the message limit.</summary>
+    private bool BeginsEnvelope(ReadOnlySpan<byte> text)
+    {
+        if (!ContainerLine.CanStart(text)) return false;
+        var line = text[..Math.Min(text.Length, WindowBytes)];
+        if (line.IndexOf((byte)'\n') is >= 0 and var length) line = line[..length];
+        else if (line.Length < WindowBytes) return false;
+        return line.Contains((byte)'[') && ContainerLine.Of(line) is { } first
+            && (first.IsPartial || line.Length > options.Messages.BytesMax)
+            && MessageRecords.Begins(first.Tag < 0 ? line : line[first.TextStart..]);
     }
 
     /// <summary>The columns are not saved with the position, so a file that is resumed has its header read again.</summary>

@@ -121,7 +121,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
             expectsLast = false;
             if (isLast) return true;
             var after = new JournalPosition(entry.Cursor, Filter);
-            await context.Sink.MarkedMessage(context.Number, entry.Message, await Marks.NextAsync(after, cancel), entry.Facts);
+            await context.PassAsync(entry.Message, options.Messages.BytesMax, await Marks.NextAsync(after, cancel), entry.Facts);
             (_position, _hasMoved, _isLossTold) = (after, true, false);
             Save();
             return !cancel.IsCancellationRequested;
@@ -186,7 +186,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
 
     private async Task<bool> TakeAllAsync(Stream stream, Func<JournalEntry, ValueTask<bool>> take)
     {
-        var export = new JournalExport(options.Messages.BytesMax);
+        var export = new JournalExport(LongEnvelopes.BytesMax);
         var buffer = new byte[BufferBytes];
         while (await stream.ReadAsync(buffer, CancellationToken.None) is > 0 and var length)
         {

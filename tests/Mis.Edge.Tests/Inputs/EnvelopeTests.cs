@@ -1,12 +1,15 @@
 using System.Buffers;
 using System.Text;
+using System.Text.Json;
 using Massif.Events;
 using Massif.Get.Framing;
 using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Kubernetes;
 using Massif.Mis.Edge.Processing.LogFiles;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Agent;
+using Massif.Mis.Edge.Tests.Inputs.Kubernetes;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 
@@ -16,7 +19,7 @@ public sealed class EnvelopeTests
     private const int Limit = 1024;
     private const string Audit = """{"eventSource":"s3","eventName":"a}\"{","eventTime":"t"}""";
 
-    private static readonly string[] Records = [.. Enumerable.Range(0, 5_000).Select(number => $"{Audit[..^1]},\"n\":{number}}}")];
+    internal static readonly string[] Records = [.. Enumerable.Range(0, 5_000).Select(number => $"{Audit[..^1]},\"n\":{number}}}")];
 
     [Theory]
     [InlineData("""{"Records":[@,@]}""", "@", "@")]
@@ -103,7 +106,56 @@ public sealed class EnvelopeTests
         Assert.Equal(2_000, sink.Repeats);
     }
 
-    private static string EnvelopeOf(string[] records) => $"{{\"Records\":[{string.Join(',', records)}]}}";
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_short_envelope_of_a_pod_gives_an_event_for_each_record(bool isDocker)
+    {
+        await using var pods = new PodFixture();
+        using var both = new AgentAndEdge();
+        var facts = pods.Options().FactsOf(new("shop", "web", "u", "app"), pod: null);
+        both.Read(PodLines(EnvelopeOf(Records[..2]), isDocker).TrimEnd(), facts);
+        var events = both.Deliver().Where(one => one.TryGetProperty("container.name", out _));
+        Assert.Equal(Records[..2], events.Select(one => one.GetProperty("message").GetString()));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_long_envelope_of_a_pod_is_split_and_no_crash_repeats_a_record(bool isDocker)
+    {
+        await using var pods = new PodFixture();
+        pods.Append("0.log", PodLines("first", isDocker));
+        await using (pods.Start()) await pods.Sink.WaitAsync(1);
+        pods.Sink.KeepPositionsUnsaved();
+        pods.Append("0.log", PodLines(EnvelopeOf(Records), isDocker));
+        await using (pods.Start()) await pods.Sink.WaitAsync(1 + Records.Length);
+        pods.Append("0.log", PodFixture.Cri("last"));
+        await using (pods.Start()) await pods.Sink.SeeAsync(PodFixture.Cri("last").TrimEnd());
+        Assert.Equal(Records.Append("last"), (await pods.LinesAsync(0)).Skip(1));
+        Assert.Equal(Records.Length, pods.Sink.Repeats);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_envelope_of_a_pod_above_its_own_limit_ends_with_a_cut_record(bool isDocker)
+    {
+        await using var pods = new PodFixture();
+        pods.Append("0.log", PodLines(EnvelopeOf([.. Enumerable.Repeat(Audit, 60_000)]), isDocker) + PodFixture.Cri("last"));
+        await using (pods.Start()) await pods.Sink.SeeAsync(PodFixture.Cri("last").TrimEnd());
+        var lines = await pods.LinesAsync(0);
+        Assert.InRange(lines.Length, 8_000, 20_000);
+        Assert.Equal([Audit], lines[..^2].Distinct());
+        Assert.Equal(new MessageOptions().BytesMax + 1, pods.Sink.Messages[^2].Bytes.Length);
+    }
+
+    internal static string EnvelopeOf(string[] records) => $"{{\"Records\":[{string.Join(',', records)}]}}";
+
+    /// <summary>Returns a line as a container runtime writes it, in parts of 16 KiB.</summary>
+    private static string PodLines(string text, bool isDocker) => string.Concat($"{text}\n".Chunk(16 * 1024).Select(part => isDocker
+        ? $"{{\"log\":{JsonSerializer.Serialize(new string(part))},\"stream\":\"stdout\",\"time\":\"{PodFixture.Time}\"}}\n"
+        : $"{PodFixture.Time} stdout {(part[^1] == '\n' ? 'F' : 'P')} {new string(part).TrimEnd('\n')}\n"));
 
     private static List<(string Text, bool IsCut)> Frames(string protocol, params string[] messages)
     {

@@ -266,6 +266,18 @@ public sealed class ContainersInputTests : IAsyncDisposable
         Assert.Equal(["at 900", "at 100", "at 200"], _sink.Texts);
     }
 
+    [Fact]
+    public async Task Envelopes_are_split_before_the_size_limit()
+    {
+        await _engine.StartAsync();
+        _engine.Run("web");
+        var records = EnvelopeTests.Records[..1_500];
+        for (var i = 0; i < 10; i++) _engine.Write("web", EnvelopeTests.EnvelopeOf(records)); // More than there is room for at once.
+        _engine.Write("web", "last");
+        await using (Start(Options)) await SeeAsync("last");
+        Assert.Equal(Enumerable.Repeat(records, 10).SelectMany(all => all), _sink.Texts.Where(text => text.StartsWith('{')));
+    }
+
     private static string Text(ReadOnlyMemory<byte> text) => Encoding.UTF8.GetString(text.Span);
 
     private MessageFacts Known(string text) => _sink.Messages.First(message => Text(message.Bytes) == text).Known!;

@@ -39,6 +39,14 @@ public sealed class JournalInputTests : IDisposable
     }
 
     [ToolFact(Writer)]
+    public async Task An_envelope_is_split_before_the_size_limit()
+    {
+        await WriteAsync("a", FirstBoot, EnvelopeTests.EnvelopeOf(EnvelopeTests.Records), "last");
+        await using (Start()) await _sink.SeeAsync("last");
+        Assert.Equal([.. EnvelopeTests.Records, "last"], _sink.Texts);
+    }
+
+    [ToolFact(Writer)]
     public async Task A_crash_before_the_position_is_saved_repeats_no_entry()
     {
         await WriteAsync("a", FirstBoot, "saved");
