@@ -55,11 +55,6 @@ internal static class ErasureOperations
     /// <remarks>
     /// It fails if the cores refuse any event. Under an approval rule, it writes the proposal for the first part.
     /// </remarks>
-    public static Task<List<ErasureRecord>> EraseAsync(
-        this OperationContext context, string reason, IEnumerable<ErasedEvents> batches, CancellationToken cancel) => context.EraseAsync(
-        [.. EventErasure.Split(reason, batches).Select(part => part with { IsRepeated = context.Has(Feature.ErasedNames) })], cancel);
-
-    /// <summary>The same for the parts of an erasure.</summary>
     public static async Task<List<ErasureRecord>> EraseAsync(
         this OperationContext context, IReadOnlyList<EventErasure> parts, CancellationToken cancel)
     {

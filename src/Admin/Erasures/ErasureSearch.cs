@@ -14,7 +14,11 @@ namespace Massif.Admin;
 /// <param name="Channel">Its channel, as an erasure names it.</param>
 /// <param name="Arrival">When its edge received it, in nanoseconds since 1970 UTC.</param>
 /// <param name="OwnTime">Its <c>@timestamp</c>, in the same unit.</param>
-internal readonly record struct EventToErase(EventId Id, ulong Position, string Channel, long Arrival, long OwnTime);
+internal readonly record struct EventToErase(EventId Id, ulong Position, string Channel, long Arrival, long OwnTime)
+{
+    /// <summary>Gets its <see cref="LineDigest"/>; null if it has none.</summary>
+    public UInt128? Line { get; init; }
+}
 
 /// <summary>
 /// Finds all events that a query matches, for their erasure. The audit records of its searches do not have the query.
@@ -59,6 +63,16 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel) =>
         ReadPagesAsync(RequestFor(where, since, until), cancel).SelectMany(page => ReadEventsAsync(page, cancel));
 
+    /// <summary>Returns the events from a place on that an edge has read itself.</summary>
+    public async IAsyncEnumerable<EventToErase> ReadLinesAsync(FeedPlace from, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var request = RequestFor(LineDigest.Condition, null, null);
+        var scope = (await SearchAsync(request with { Where = null, Limit = 1, NewestFirst = true }, cancel)).Scope;
+        if (scope.Last < from.Position) yield break;
+        await foreach (var page in ReadPagesAsync(request with { Scope = scope, From = $"{from}" }, cancel))
+            await foreach (var (place, _) in ReadEventsAsync(page, cancel)) yield return place;
+    }
+
     private static SearchRequest RequestFor(string? where, DateTimeOffset? since, DateTimeOffset? until) =>
         new() { Where = where, Since = since, Until = until, Limit = PageEvents, IsForErasure = true };
 
@@ -95,7 +109,8 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
             {
                 EventJsonReader.Read(json, draft);
                 content.Set(draft);
-                yield return (Read(found) with { OwnTime = content.View.OwnTime }, content);
+                var place = Read(found) with { OwnTime = content.View.OwnTime };
+                yield return (place with { Line = LineDigest.Of(place.Id.Edge, json, content.View) }, content);
             }
         }
     }

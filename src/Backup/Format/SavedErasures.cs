@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Admin;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Mis.Core.Cold;
@@ -13,7 +14,7 @@ namespace Massif.Backup;
 /// <param name="home">The domain directory.</param>
 internal sealed class SavedErasures(string home)
 {
-    private const string Extension = ".txt";
+    private const string Extension = ".txt", QuotesExtension = ".json";
 
     private readonly string _directory = Path.Combine(home, "erasures");
 
@@ -23,12 +24,24 @@ internal sealed class SavedErasures(string home)
         if (session.FindOperator() is not { Tenant: null }) return; // A tenant's key can neither read the ledger nor restore.
         var ledger = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
-        await new SavedErasures(session.Home).AddAsync(reader, await Redactions.ReadAllAsync(reader, cancel), cancel);
+        await UpdateAsync(session, reader, await Redactions.ReadAllAsync(reader, cancel), cancel);
     });
 
     /// <summary>Does the same for the redactions of a verified ledger.</summary>
     public static Task TryAddAsync(DomainSession session, LedgerReader reader, Redactions all, CancellationToken cancel) =>
-        TryAsync(session, () => new SavedErasures(session.Home).AddAsync(reader, all, cancel));
+        TryAsync(session, () => UpdateAsync(session, reader, all, cancel));
+
+    /// <summary>Records the lines of events that are about to be erased. A failure is only a warning.</summary>
+    public static Task TryAddLinesAsync(DomainSession session, IEnumerable<EventToErase> events) => TryAsync(session, () =>
+    {
+        if (!session.IsDryRun && session.FindOperator() is { Tenant: null }) new SavedLines(session).Add(events);
+        return Task.CompletedTask;
+    });
+
+    /// <summary>Reads one of the records in JSON.</summary>
+    /// <exception cref="IOException">It cannot be read, or is damaged.</exception>
+    public static T ReadJson<T>(string path)
+        where T : class => ApiJson.TryRead<T>(File.ReadAllBytes(path)) ?? throw Damaged(path);
 
     /// <summary>Records a verified note.</summary>
     /// <exception cref="IOException">The directory cannot be written.</exception>
@@ -43,11 +56,32 @@ internal sealed class SavedErasures(string home)
     public List<ErasureNote> Read(DateTimeOffset since) => !Directory.Exists(_directory) ? [] :
     [
         .. from path in Directory.GetFiles(_directory, $"*{Extension}").Order(StringComparer.Ordinal)
-           let note = ErasureNote.Parse(File.ReadAllText(path))
-               ?? throw new BackupException($"{path} is damaged. Without it, erased events may return; to accept that, delete it")
+           let note = ErasureNote.Parse(File.ReadAllText(path)) ?? throw Damaged(path)
            where note.Time.ToUnixTimeSeconds() >= since.ToUnixTimeSeconds()
            select note,
     ];
+
+    /// <summary>Does the same for what the erasures have named besides events.</summary>
+    /// <exception cref="IOException">One cannot be read, or is damaged.</exception>
+    public List<QuoteNote> ReadQuotes(DateTimeOffset since) => !Directory.Exists(_directory) ? [] :
+    [
+        .. Directory.GetFiles(_directory, $"*{QuotesExtension}").Order(StringComparer.Ordinal).Select(ReadJson<QuoteNote>)
+            .Where(note => note.Time.ToUnixTimeSeconds() >= since.ToUnixTimeSeconds()),
+    ];
+
+    /// <summary>Returns whether those are known for a note. The cold store does not have them.</summary>
+    public bool HasQuotesOf(ErasureNote note) => File.Exists(PathOf(note.Origin, note.Leaf, QuotesExtension));
+
+    private static BackupException Damaged(string path) =>
+        new($"{path} is damaged. Without it, erased events may return; to accept that, delete it");
+
+    private static async Task UpdateAsync(DomainSession session, LedgerReader reader, Redactions all, CancellationToken cancel)
+    {
+        var saved = new SavedErasures(session.Home);
+        await saved.AddAsync(reader, all, cancel);
+        new SavedLines(session).Prune();
+        if (session.Domain.Has(Feature.ErasedNames)) await saved.AddQuotesAsync(reader, all, cancel);
+    }
 
     private static async Task TryAsync(DomainSession session, Func<Task> record)
     {
@@ -67,9 +101,19 @@ internal sealed class SavedErasures(string home)
             if (!File.Exists(PathOf(reader.Tree.Head.Origin, leaf.Key))) Add(await ErasureNote.ReadAsync(reader, leaf, cancel));
     }
 
-    private string PathOf(string origin, long leaf)
+    private async Task AddQuotesAsync(LedgerReader reader, Redactions redactions, CancellationToken cancel)
+    {
+        foreach (var (leaf, _, _) in redactions.Leaves.OrderByDescending(one => one.Index))
+        {
+            if (PathOf(reader.Tree.Head.Origin, leaf, QuotesExtension) is var path && File.Exists(path)) continue;
+            OwnerOnly.CreateDirectory(_directory);
+            AtomicFile.Write(path, ApiJson.Write(await QuoteNote.ReadAsync(reader, leaf, cancel)), isPrivate: true);
+        }
+    }
+
+    private string PathOf(string origin, long leaf, string extension = Extension)
     {
         var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(origin)), 0, 8);
-        return Path.Combine(_directory, FormattableString.Invariant($"{tag}-{leaf}{Extension}"));
+        return Path.Combine(_directory, FormattableString.Invariant($"{tag}-{leaf}{extension}"));
     }
 }

@@ -126,4 +126,10 @@ internal sealed class ResentErasures(DomainSession session, ulong first, IReadOn
 /// <param name="Batch">The ID of the batch's first event.</param>
 /// <param name="Events">The events, at their former position.</param>
 /// <param name="ErasedBefore">A time just after their erasure.</param>
-internal sealed record LaterRedaction(string Tenant, EventId Batch, ErasedEvents Events, DateTimeOffset ErasedBefore);
+internal sealed record LaterRedaction(string Tenant, EventId Batch, ErasedEvents Events, DateTimeOffset ErasedBefore)
+{
+    /// <summary>Gets the former IDs of the events.</summary>
+    public IEnumerable<string> Ids => Events.Indexes.Select(IdOf);
+
+    public string IdOf(ushort index) => $"{Batch with { Index = index }}";
+}

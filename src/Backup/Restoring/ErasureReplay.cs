@@ -16,10 +16,6 @@ namespace Massif.Backup;
 /// <param name="states">The states with which it has begun again.</param>
 internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<ResumedState> states)
 {
-    /// <summary>What a user must do, because an <see cref="ErasureNote"/> lacks the <see cref="ErasedQuotes"/>.</summary>
-    public const string QuotesReturn = "A later erasure is not repeated for audit records and alarms that only quote the erased value. "
-        + "To erase those, run its massif erase command again, with the same query.";
-
     private const string Reason = "Repeated after a restore or recovery";
     private const long Second = 1_000_000_000;
 
@@ -30,6 +26,10 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private readonly List<LaterRedaction> _later = []; // Of batches that the states lack, and that edges may resend.
     private readonly HashSet<(ulong Position, int Index)> _unmatched = [];
     private readonly HashSet<(int Tenant, EventId? Batch)> _absent = []; // Their lines can return with new IDs.
+    private readonly HashSet<int> _withUnknownQuotes = []; // Tenants.
+    private readonly QuoteReplay _quotes = new(session, states);
+
+    private ResumedState Earliest => states.MinBy(state => state.LastPosition)!;
 
     /// <summary>Finds the events that the ledger has not erased. The cores need not have them yet.</summary>
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
@@ -43,6 +43,9 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
             if (session.Domain.TenantAt((ushort)own.Key) is not { IsRemoved: false } tenant) continue;
             AddDue(tenant.Name, own);
         }
+
+        using var client = session.Connect();
+        await _quotes.FindDueAsync(() => OpenLedgerAsync(client, cancel), cancel);
     }
 
     /// <summary>Returns whether a hold might refuse the erasure of those events.</summary>
@@ -50,7 +53,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     {
         // A batch that an edge resends gets a new agreed time.
         return _due.GetValueOrDefault(saved.Tenant, []).Exists(batch => Covers(batch, EndOf(batch)))
-            || _later.Exists(one => one.Tenant == saved.Tenant && Covers(one.Events, long.MaxValue));
+            || _later.Exists(one => one.Tenant == saved.Tenant && Covers(one.Events, long.MaxValue)) || _quotes.IsCoveredBy(saved);
 
         static long EndOf(ErasedEvents batch) => (batch.Second + 1) * Second;
 
@@ -80,10 +83,9 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     /// <summary>Erases those events, and waits until they are hidden. Returns false if some are not erased.</summary>
     public async Task<bool> RunAsync(CancellationToken cancel)
     {
-        if (_later.Count > 0) await AddResentAsync(cancel);
         var isDone = true;
-        foreach (var (tenant, batches) in _due) isDone &= await TryEraseAsync(tenant, batches, cancel);
-        if (_due.Count > 0 && session.Domain.Has(Feature.ErasedNames)) session.Show(QuotesReturn);
+        if (_later.Count > 0 && await AddRereadAsync(cancel) is [_, ..] others) await AddResentAsync(others, cancel);
+        foreach (var tenant in _due.Keys.Union(_quotes.Tenants)) isDone &= await TryEraseAsync(tenant, cancel);
         WarnOfAbsent();
         if (_unmatched.Count == 0) return isDone;
         session.Say($"WARNING: {BackupSummary.Count(_unmatched.Count, "event was", "events were")} erased after another restore "
@@ -103,13 +105,27 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
 
     private void WarnOfAbsent()
     {
-        foreach (var number in _absent.Select(one => one.Tenant).Distinct().Order())
+        foreach (var tenant in NamesOf(_absent.Select(one => one.Tenant)))
         {
-            if (session.Domain.TenantAt((ushort)number) is not { IsRemoved: false } tenant) continue;
-            session.Say($"WARNING: a later erasure of the tenant {tenant.Name} named events that were not erased again. "
+            session.Say($"WARNING: a later erasure of the tenant {tenant} named events that were not erased again. "
                 + "An edge that reads their lines again gives them new IDs. Once the edges have caught up, run that erasure again, "
                 + "even if the history lists it as repeated.");
         }
+
+        foreach (var tenant in NamesOf(_withUnknownQuotes))
+        {
+            session.Say($"WARNING: this directory has not recorded the audit records and alarms of a later erasure of the tenant {tenant}. "
+                + "To erase those, run that erasure again.");
+        }
+
+        IEnumerable<string> NamesOf(IEnumerable<int> numbers) => numbers.Distinct().Order()
+            .Select(number => session.Domain.TenantAt((ushort)number)).Where(one => one is { IsRemoved: false }).Select(one => one!.Name);
+    }
+
+    private async Task<LedgerReader> OpenLedgerAsync(VotingClient client, CancellationToken cancel)
+    {
+        var ledger = new LedgerClient(client, session.Domain);
+        return await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
     }
 
     private void AddDue(string tenant, IEnumerable<ErasedEvents> batches) => _due[tenant] =
@@ -129,30 +145,50 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         }
     }
 
-    private async Task AddResentAsync(CancellationToken cancel)
+    /// <summary>Returns the later erasures of which some events have not been read again.</summary>
+    private async Task<List<LaterRedaction>> AddRereadAsync(CancellationToken cancel)
     {
-        var earliest = states.MinBy(state => state.LastPosition)!;
-        var search = new ResentErasures(session, earliest.LastPosition + 1, _later);
-        var resent = await search.FindAsync(ReadAsync, cancel);
+        using var client = session.Connect();
+        var origin = (await OpenLedgerAsync(client, cancel)).Tree.Head.Origin;
+        var found = await new RereadErasures(session, origin, Earliest.LastPosition + 1).FindAsync(_later, cancel);
+        if (found.Count == 0) return _later;
+        var done = await ReadRedactionsAsync(await OpenLedgerAsync(client, cancel), cancel);
+        var due = from one in _later
+                  from events in one.Ids.Select(found.GetValueOrDefault).OfType<ErasedEvents>()
+                  where !done.At(events.Position).Any(earlier => earlier.Indexes.Contains(events.Indexes[0]))
+                  group events by one.Tenant;
+        foreach (var own in due) AddDue(own.Key, own);
+        var others = _later.FindAll(one => !one.Ids.All(found.ContainsKey));
+        var recognized = _later.Select(one => one.Batch).Except(others.Select(one => one.Batch)).ToHashSet();
+        _absent.RemoveWhere(one => one.Batch is { } batch && recognized.Contains(batch));
+        return others;
+    }
+
+    private async Task AddResentAsync(List<LaterRedaction> later, CancellationToken cancel)
+    {
+        var search = new ResentErasures(session, Earliest.LastPosition + 1, later);
+        var resent = await search.FindAsync(reader => ReadRedactionsAsync(reader, cancel), cancel);
         _absent.RemoveWhere(one => one.Batch is { } batch && search.Recognized.Contains(batch));
         foreach (var own in resent.GroupBy(one => one.Tenant, one => one.Events)) AddDue(own.Key, own);
-
-        async Task<Redactions> ReadAsync(LedgerReader reader) =>
-            (await RedactionMark.ReadAsync(reader, earliest.Redactions, reader.Tree.Head.Size, cancel)).All;
     }
+
+    private async Task<Redactions> ReadRedactionsAsync(LedgerReader reader, CancellationToken cancel) =>
+        (await RedactionMark.ReadAsync(reader, Earliest.Redactions, reader.Tree.Head.Size, cancel)).All;
 
     private async Task<List<(int Tenant, ErasedEvents Events)>> FindDueAsync(ResumedState state, CancellationToken cancel)
     {
-        var notes = new SavedErasures(session.Home).Read(state.Time);
+        var saved = new SavedErasures(session.Home);
+        var notes = saved.Read(state.Time);
         if (notes.Count == 0) return [];
         using var client = session.Connect();
-        var ledger = new LedgerClient(client, session.Domain);
-        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+        var reader = await OpenLedgerAsync(client, cancel);
         var (done, _) = await RedactionMark.ReadAsync(reader, state.Redactions, reader.Tree.Head.Size, cancel);
         var due = new List<(int, ErasedEvents)>();
         foreach (var note in notes)
         {
             NoteLater(state, note);
+            if (session.Domain.Has(Feature.ErasedNames) && state.Lacks(note.Origin, note.Leaf) && !saved.HasQuotesOf(note))
+                _withUnknownQuotes.Add(note.Tenant);
             foreach (var one in note.Redactions.Where(one => one.Position > state.LastPosition))
                 _absent.Add((note.Tenant, one.Batch?.Batch));
             foreach (var one in note.Redactions.Where(one => one.Position <= state.LastPosition))
@@ -186,13 +222,16 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         return false;
     }
 
-    private async Task<bool> TryEraseAsync(string tenant, List<ErasedEvents> batches, CancellationToken cancel)
+    private async Task<bool> TryEraseAsync(string tenant, CancellationToken cancel)
     {
+        var (batches, quotes) = (_due.GetValueOrDefault(tenant, []), _quotes.Of(tenant));
         var events = BackupSummary.Count(batches.Sum(batch => batch.Indexes.Length), "event", "events");
+        if (quotes is not null) events += $" and {BackupSummary.Count(quotes.Count, "audit record or alarm", "audit records or alarms")}";
         try
         {
             using var own = session.In(tenant);
-            await own.EraseAsync(Reason, batches, cancel);
+            var parts = EventErasure.Split(Reason, batches, quotes);
+            await own.EraseAsync([.. parts.Select(part => part with { IsRepeated = own.Has(Feature.ErasedNames) })], cancel);
             session.Show($"Erased {events} again.");
             return true;
         }

@@ -9,7 +9,11 @@ namespace Massif.Backup;
 /// <param name="Time">Its agreed time.</param>
 /// <param name="LastPosition">The last position that was restored. The domain gives the later ones to other events.</param>
 /// <param name="Redactions">How far its ledger has been searched for redactions; null for not at all.</param>
-internal sealed record ResumedState(BackupPoint Point, DateTimeOffset Time, ulong LastPosition, RedactionMark? Redactions = null);
+internal sealed record ResumedState(BackupPoint Point, DateTimeOffset Time, ulong LastPosition, RedactionMark? Redactions = null)
+{
+    /// <summary>Returns whether it lacks a leaf that is not older than its time.</summary>
+    public bool Lacks(string origin, long leaf) => origin != Point.Origin || leaf >= Point.LedgerSize;
+}
 
 /// <summary>Repeats the revocations, holds and erasures that a domain had after the state with which it has begun again.</summary>
 /// <remarks>Holds come first, so that nothing expires. Only one that would refuse an earlier erasure comes after that.</remarks>

@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Archive;
-using Massif.Domain;
 using Massif.Mis.Core.Cold;
 
 namespace Massif.Backup;
@@ -36,7 +35,6 @@ internal sealed record LaterErasures(
         if (events > 0) lines.Add($"The restore repeats the later erasure of {BackupSummary.Count(events, "event", "events")}.");
         if (stored is null)
             lines.Add("Erasures after the backup are known only if this domain directory has recorded them. Repeat any others.");
-        if (session.Domain.Has(Feature.ErasedNames)) lines.Add(ErasureReplay.QuotesReturn);
         return new(notes, replacements, lines);
 
         bool IsLater(ErasureNote note) =>

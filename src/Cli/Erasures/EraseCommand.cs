@@ -107,6 +107,7 @@ internal static class EraseCommand
         var parts = EventErasure.Split(reason, ErasureOperations.ToBatches(plan.Events), plan.Quotes);
         if (parts is [var first, _, ..] && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
             session.Say(Invariant($"One proposal covers only a part (events: {first.Events}). Once it is applied, run this again."));
+        await SavedErasures.TryAddLinesAsync(session, plan.Events);
         try
         {
             var made = await session.EraseAsync(parts, cancel);
