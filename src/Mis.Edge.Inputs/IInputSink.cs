@@ -1,5 +1,6 @@
 using System.Net;
 using Massif.Get.Parsers;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs;
@@ -146,6 +147,14 @@ public interface IInputSink
     /// <param name="origin">The origin.</param>
     /// <param name="cancel">Ends the wait for the host.</param>
     Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel) => Task.FromResult(0L);
+
+    /// <summary>Returns the ID of the reading that an input without any state continues.</summary>
+    string KeptReading(int input) => InputOrigins.FirstId;
+
+    /// <summary>Keeps the ID of an input's reading with the marks, for an edge that replaces this one.</summary>
+    void KeepReading(int input, string reading)
+    {
+    }
 
     /// <summary>Like <see cref="Durable"/>, for everything that this input has passed to <see cref="Message"/>.</summary>
     /// <param name="input">The number of the input.</param>

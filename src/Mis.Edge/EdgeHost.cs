@@ -343,6 +343,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public long StoredNumber(int input, UInt128 origin) =>
         _path.Repeats.HighestNumber(_path.Inputs[input], _path.Inputs[input].Options.Tenant, origin);
 
+    /// <inheritdoc />
+    public string? ExchangeReading(int input, string? reading) => Modules.Marks.ExchangeReading(_path.Inputs[input].Options.Name, reading);
+
     /// <summary>Claims an origin for the session of an agent. Returns null if its messages must go without marks.</summary>
     public RelpClaim? Claim(long connection, string origin, in ClockReading now) =>
         _path.Parts.Domain.Has(Feature.SourceMarks) ? _claims.Claim(connection, origin, now) : null;

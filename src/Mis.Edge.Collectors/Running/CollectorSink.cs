@@ -10,7 +10,7 @@ namespace Massif.Mis.Edge.Collectors;
 /// <summary>Passes the records of a collector to the edge, and saves its position only after they are durable.</summary>
 internal sealed partial class CollectorSink(CollectorOptions options, InputContext context) : ICollectorSink
 {
-    private readonly PositionFile _file = new(context.StateDirectory) { HasCores = context.HasCores };
+    private readonly PositionFile _file = new(context.StateDirectory, context);
     private long _pending;
     private long _cut;
     private long _stored;

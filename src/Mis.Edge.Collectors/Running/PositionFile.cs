@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Storage.Marks;
 
@@ -10,16 +11,14 @@ namespace Massif.Mis.Edge.Collectors;
 /// both in one file, neither a crash nor the copy to the other machine of a pair can give a new position an old ID.
 /// </remarks>
 /// <param name="directory">The directory of the collector.</param>
-internal sealed class PositionFile(string directory)
+/// <param name="context">The collector.</param>
+internal sealed class PositionFile(string directory, InputContext context)
 {
     private const string Prefix = "reading ";
 
     private readonly StateFile _file = new(directory);
     private string? _reading;
     private UInt128 _salt;
-
-    /// <summary>Gets whether the cores keep the marks, so that the first reading has <see cref="InputOrigins.FirstId"/>.</summary>
-    public bool HasCores { get; init; }
 
     /// <summary>Gets whether a position was deleted, and no other has been saved since.</summary>
     /// <remarks>The first write creates the directory, and one that is interrupted leaves a temporary file in it.</remarks>
@@ -56,9 +55,14 @@ internal sealed class PositionFile(string directory)
         else Save(NewReading(), position ?? (IsLost ? Lost : None));
     }
 
-    private string NewReading() => HasCores && !Directory.Exists(directory) ? InputOrigins.FirstId : InputOrigins.NewId();
+    private string NewReading() =>
+        context.HasCores && !Directory.Exists(directory) ? context.Sink.KeptReading(context.Number) : InputOrigins.NewId();
 
-    private void Use(string reading) => (_reading, _salt) = (reading, SourceMark.SaltOf(reading));
+    private void Use(string reading)
+    {
+        if (reading != _reading) context.Sink.KeepReading(context.Number, reading);
+        (_reading, _salt) = (reading, SourceMark.SaltOf(reading));
+    }
 
     private (string? Reading, byte[]? Position) Load()
     {

@@ -19,7 +19,7 @@ namespace Massif.Mis.Edge.Inputs;
 internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> handle, SystemClock clock, RoomLog room)
     : ISynchronousHost<EdgeInput>, IDisposable
 {
-    private readonly InputGate _gate = new(handle) { StoredNumberAtHost = host.StoredNumber };
+    private readonly InputGate _gate = new(handle) { StoredNumberAtHost = host.StoredNumber, ReadingAtHost = host.ExchangeReading };
     private readonly CancellationTokenSource _shutdown = new();
     private readonly TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ImmutableList<EdgeInputs> _inputs = [];

@@ -36,6 +36,9 @@ internal interface IInputHost
     /// <summary>Answers <see cref="IInputSink.StoredNumber"/>. A host that drops marked messages must implement it.</summary>
     long StoredNumber(int input, UInt128 origin) => 0;
 
+    /// <summary>Does <see cref="IInputSink.KeepReading"/> if an ID is given, and answers <see cref="IInputSink.KeptReading"/>.</summary>
+    string? ExchangeReading(int input, string? reading) => null;
+
     /// <summary>Does what is due by now.</summary>
     void OnDeadline(in ClockReading now);
 

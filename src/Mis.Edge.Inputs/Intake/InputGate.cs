@@ -4,6 +4,7 @@ using System.Net;
 using Massif.Get.Parsers;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Gateways;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
@@ -43,6 +44,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _questions = [];
     private readonly ConcurrentDictionary<int, long> _accepted = []; // Datagrams, by the number of the input.
     private readonly ConcurrentDictionary<int, TaskCompletionSource> _stopping = []; // By the number of the input.
+    private readonly ConcurrentDictionary<int, string?> _readings = []; // By the number of the input.
     private readonly DatagramMemory _datagramMemory = new();
     private long _lastQuestion;
     private readonly Lock _lock = new();
@@ -75,6 +77,9 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 
     /// <summary>Gets what answers <see cref="StoredNumber"/> on the host's thread.</summary>
     public Func<int, UInt128, long> StoredNumberAtHost { get; init; } = (_, _) => 0;
+
+    /// <summary>Gets what does <see cref="IInputHost.ExchangeReading"/> on the host's thread.</summary>
+    public Func<int, string?, string?> ReadingAtHost { get; init; } = (_, _) => null;
 
     public Task CallAsync(Action action, CancellationToken cancel) => new Call(action).SendAsync(_messages, cancel);
 
@@ -248,7 +253,17 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public Task MessagesDurablePromptly(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsPrompt = true });
 
     /// <summary>Completes when the host has the marks that the cores keep for it, or has given up waiting for them.</summary>
-    public Task MarksKnown(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsAboutMarks = true });
+    public async Task MarksKnown(int input)
+    {
+        await AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { IsAboutMarks = true });
+        await CallAsync(() => _readings[input] = ReadingAtHost(input, null), CancellationToken.None);
+    }
+
+    /// <inheritdoc />
+    public string KeptReading(int input) => _readings.GetValueOrDefault(input) ?? InputOrigins.FirstId;
+
+    /// <inheritdoc />
+    public void KeepReading(int input, string reading) => _ = CallAsync(() => ReadingAtHost(input, reading), CancellationToken.None);
 
     /// <summary>The host answers a question of <see cref="Durable"/> or <see cref="MessagesDurable"/>.</summary>
     public void Answer(long question)

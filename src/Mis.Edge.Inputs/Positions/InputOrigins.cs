@@ -9,8 +9,8 @@ namespace Massif.Mis.Edge.Inputs.Positions;
 /// <summary>Names the origins of an input's marks.</summary>
 /// <remarks>
 /// Each origin contains the ID of the reading, which is kept beside the position. An input that has lost only its position draws
-/// a new one, so no stored mark hides the lines from a user who has deleted the position to read them again. The first reading at an edge
-/// has a fixed ID, so that an edge that has lost its disk finds the marks that the cores keep.
+/// a new one, so no stored mark hides the lines from a user who has deleted the position to read them again. An input without any state
+/// continues the reading that the marks name, so that an edge that has lost its disk finds the marks that the cores keep.
 /// </remarks>
 /// <param name="input">The name of the input, which is the group of its origins.</param>
 /// <param name="context">The input.</param>
@@ -42,10 +42,12 @@ internal sealed partial class InputOrigins(string input, InputContext context)
         if (hasPosition && saved is not null)
         {
             _reading = Encoding.UTF8.GetString(saved);
+            context.Sink.KeepReading(context.Number, _reading);
             return;
         }
 
-        if (saved is null && !hasPosition && context.HasCores) _reading = FirstId;
+        if (saved is null && !hasPosition && context.HasCores) _reading = context.Sink.KeptReading(context.Number);
+        context.Sink.KeepReading(context.Number, _reading);
         if (saved is not null && from == FirstRead.End)
         {
             context.Gaps.Add(new("an unknown number of lines may be lost: the saved position is gone, and `from: end` skips to the end"));

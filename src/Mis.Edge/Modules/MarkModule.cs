@@ -40,6 +40,15 @@ internal sealed class MarkModule(SourceParts parts, EdgeStreams streams) : EdgeM
     /// <inheritdoc cref="MarkRecall.TryTakeAnswered" />
     public bool TryTakeAnswered(out long question) => _recall.TryTakeAnswered(out question);
 
+    /// <summary>Keeps the ID of an input's reading if one is given, and returns the latest; null if the domain has no marks.</summary>
+    public string? ExchangeReading(string input, string? reading)
+    {
+        if (!_parts.Domain.Has(Feature.SourceMarks)) return null;
+        var kept = new KeptReadings(streams.Bulk, input);
+        if (reading is not null) kept.Keep(reading);
+        return kept.Read();
+    }
+
     internal override void Register(EnvelopeHandlers handlers) =>
         handlers.Add(EnvelopeContent.MarkResponse, OnResponse, Feature.SourceMarks);
 
