@@ -22,8 +22,7 @@ internal sealed class SavedErasures(string home)
     public static Task TryUpdateAsync(DomainSession session, CancellationToken cancel) => TryAsync(session, async () =>
     {
         if (session.FindOperator() is not { Tenant: null }) return; // A tenant's key can neither read the ledger nor restore.
-        var ledger = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
-        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+        var reader = await OpenLedgerAsync(session, cancel);
         await UpdateAsync(session, reader, await Redactions.ReadAllAsync(reader, cancel), cancel);
     });
 
@@ -37,6 +36,10 @@ internal sealed class SavedErasures(string home)
         if (!session.IsDryRun && session.FindOperator() is { Tenant: null }) new SavedLines(session).Add(events);
         return Task.CompletedTask;
     });
+
+    /// <summary>Records an erasure of ledger entries that the cores have applied. A failure is only a warning.</summary>
+    public static Task TryAddEntriesAsync(DomainSession session, Erasure erasure, CancellationToken cancel) => TryAsync(
+        session, async () => await new SavedEntries(session.Home).AddAsync(await OpenLedgerAsync(session, cancel), erasure, cancel));
 
     /// <summary>Reads one of the records in JSON.</summary>
     /// <exception cref="IOException">It cannot be read, or is damaged.</exception>
@@ -71,6 +74,12 @@ internal sealed class SavedErasures(string home)
 
     /// <summary>Returns whether those are known for a note. The cold store does not have them.</summary>
     public bool HasQuotesOf(ErasureNote note) => File.Exists(PathOf(note.Origin, note.Leaf, QuotesExtension));
+
+    private static async Task<LedgerReader> OpenLedgerAsync(DomainSession session, CancellationToken cancel)
+    {
+        var ledger = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
+        return await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+    }
 
     private static BackupException Damaged(string path) =>
         new($"{path} is damaged. Without it, erased events may return; to accept that, delete it");

@@ -100,7 +100,10 @@ internal sealed class DomainRecovery(DomainSession session)
         var holds = new SavedHolds(session).Read(time).FindAll(saved => saved.Hold.Time > time);
         var retirements = new SavedRetirements(session).Read().FindAll(saved => saved.Agent.Time > time);
         var revocations = DescribeRevocations(time.AddTicks(1));
-        if (notes.Count + holds.Count + retirements.Count + revocations.Count == 0) return null;
+        var others = new SavedErasures(session.Home).ReadQuotes(time).Where(note => note.Quotes is not null).Select(note => note.Time)
+            .Concat(new SavedEntries(session.Home).Read(time).Select(saved => saved.Time))
+            .Select(erased => Invariant($"The state may lack the erasure of ledger entries or alarms of {erased:u}.")).Distinct().ToList();
+        if (notes.Count + others.Count + holds.Count + retirements.Count + revocations.Count == 0) return null;
 
         var point = new SavedState(session.Domain, bytes).Point;
         var erasures = notes.Where(note => note.Origin != point.Origin || note.Leaf >= point.LedgerSize)
@@ -109,7 +112,8 @@ internal sealed class DomainRecovery(DomainSession session)
         var missing = holds.Select(saved => $"The state lacks the hold {saved.Hold.Name} of {saved.Tenant}.");
         var agents = retirements.Select(saved => $"The state may lack the retirement of the agent {saved.Agent.Name} of {saved.Tenant}.");
         var state = new ResumedState(point, time, (ulong)point.Position);
-        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, [.. erasures, .. missing, .. agents, .. revocations]);
+        string[] later = [.. erasures, .. others, .. missing, .. agents, .. revocations];
+        return new(session.Domain.Epoch, $"{Digest.Of(bytes.Span)}", state, later);
     }
 
     private List<string> DescribeRevocations(DateTimeOffset since)

@@ -28,6 +28,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private readonly HashSet<(int Tenant, EventId? Batch)> _absent = []; // Their lines can return with new IDs.
     private readonly HashSet<int> _withUnknownQuotes = []; // Tenants.
     private readonly QuoteReplay _quotes = new(session, states);
+    private readonly EntryReplay _entries = new(session, states);
 
     private ResumedState Earliest => states.MinBy(state => state.LastPosition)!;
 
@@ -46,6 +47,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
 
         using var client = session.Connect();
         await _quotes.FindDueAsync(() => OpenLedgerAsync(client, cancel), cancel);
+        await _entries.FindDueAsync(() => OpenLedgerAsync(client, cancel), cancel);
     }
 
     /// <summary>Returns whether a hold might refuse the erasure of those events.</summary>
@@ -53,7 +55,8 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     {
         // A batch that an edge resends gets a new agreed time.
         return _due.GetValueOrDefault(saved.Tenant, []).Exists(batch => Covers(batch, EndOf(batch)))
-            || _later.Exists(one => one.Tenant == saved.Tenant && Covers(one.Events, long.MaxValue)) || _quotes.IsCoveredBy(saved);
+            || _later.Exists(one => one.Tenant == saved.Tenant && Covers(one.Events, long.MaxValue))
+            || _quotes.IsCoveredBy(saved) || _entries.IsCoveredBy(saved);
 
         static long EndOf(ErasedEvents batch) => (batch.Second + 1) * Second;
 
@@ -83,7 +86,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     /// <summary>Erases those events, and waits until they are hidden. Returns false if some are not erased.</summary>
     public async Task<bool> RunAsync(CancellationToken cancel)
     {
-        var isDone = true;
+        var isDone = await _entries.RunAsync(cancel);
         if (_later.Count > 0 && await AddRereadAsync(cancel) is [_, ..] others) await AddResentAsync(others, cancel);
         foreach (var tenant in _due.Keys.Union(_quotes.Tenants)) isDone &= await TryEraseAsync(tenant, cancel);
         WarnOfAbsent();

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Contracts;
 using Massif.Ledger;
 using static System.FormattableString;
@@ -50,6 +51,7 @@ internal static class LedgerEraseCommand
             {
                 code = await Report.StepAsync(parse, () => ledger.Session.DecideAsync(Leaf.LedgerDecision, $"{erasure}", cancel));
                 if (code is not (ExitCodes.Ok or ExitCodes.Proposed)) return code;
+                if (code == ExitCodes.Ok) await SavedErasures.TryAddEntriesAsync(ledger.Session, erasure, cancel);
             }
 
             if (code == ExitCodes.Proposed) return code;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -31,6 +32,7 @@ internal static class TenantAudit
         return await Report.StepAsync(parse, async () =>
         {
             await session.EraseAsync(EventErasure.Split(Reason, [], new(own, [])), cancel);
+            await SavedErasures.TryUpdateAsync(session, cancel);
             session.Show(Invariant($"Entries erased: {own.Count}."));
             return ExitCodes.Ok;
         });

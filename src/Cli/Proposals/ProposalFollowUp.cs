@@ -23,6 +23,8 @@ internal static class ProposalFollowUp
         if (next?.RestartState is not null)
             await new DomainRecovery(session).FinishAsync(next.Replicas.Any(core => core.Since == next.Epoch), cancel);
         await session.RecordAsync(proposal.Tenant, proposal.Kind, proposal.Text, proposal.Time, cancel);
+        if (proposal.Kind == DecisionKind.Ledger && Erasure.Parse(proposal.Text, new()) is { } entries)
+            await SavedErasures.TryAddEntriesAsync(session, entries, cancel);
         if (proposal.Kind is not (DecisionKind.Erasure or DecisionKind.Holds or DecisionKind.Fleet)) return;
         using var own = session.In(proposal.Tenant);
         if (proposal.Kind == DecisionKind.Erasure) await AwaitErasureAsync(own, proposal, lastErasure, cancel);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Massif.Integration.Tests.BadDays;
 using static Massif.Integration.Tests.Erasures.ErasureCommands;
 
@@ -79,6 +80,25 @@ public sealed class RestoredErasureTests : IAsyncLifetime
             Assert.DoesNotContain(Subject, alarms, StringComparison.Ordinal);
             Assert.All(It.Cores, core => Assert.Empty(new NameScan(Subject).FindBelow(Path.Combine(It.DataOf(core), "ledger"))));
         }
+    }
+
+    [Fact]
+    public async Task An_entry_of_the_ledger_is_erased_again_before_a_later_hold_is_added()
+    {
+        await It.AddAcmeAsync();
+        await It.InAcmeAsync("search", Subject);
+        var records = await It.AwaitAsync(Subject, "ledger", "ls", "--kind", "audit", "--json");
+        var record = records.Split('\n').First(line => line.Contains(Subject, StringComparison.Ordinal));
+        await BackUpAsync();
+        Assert.Contains(record, await ListAsync(), StringComparison.Ordinal);
+        await It.RunAsync("ledger", "erase", "--yes", "--entry", $"{JsonElement.Parse(record).GetProperty("index")}");
+        await It.InAcmeAsync("hold", "add", "case", "--since", "1h");
+
+        await RestoreAsync();
+        Assert.DoesNotContain(record, await ListAsync(), StringComparison.Ordinal);
+        Assert.Contains("case", await It.InAcmeAsync("hold", "ls"), StringComparison.Ordinal);
+
+        Task<string> ListAsync() => It.RunAsync("ledger", "ls", "--kind", "audit", "--json");
     }
 
     [Fact]
