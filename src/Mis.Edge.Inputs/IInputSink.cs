@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge.Inputs;
@@ -148,8 +147,8 @@ public interface IInputSink
     /// <param name="cancel">Ends the wait for the host.</param>
     Task<long> StoredNumber(int input, UInt128 origin, CancellationToken cancel) => Task.FromResult(0L);
 
-    /// <summary>Returns the ID of the reading that an input without any state continues.</summary>
-    string KeptReading(int input) => InputOrigins.FirstId;
+    /// <summary>Returns the ID of the reading that an input without any state continues; null if the host does not say.</summary>
+    string? KeptReading(int input) => null;
 
     /// <summary>Keeps the ID of an input's reading with the marks, for an edge that replaces this one.</summary>
     void KeepReading(int input, string reading)

@@ -55,8 +55,9 @@ internal sealed class PositionFile(string directory, InputContext context)
         else Save(NewReading(), position ?? (IsLost ? Lost : None));
     }
 
-    private string NewReading() =>
-        context.HasCores && !Directory.Exists(directory) ? context.Sink.KeptReading(context.Number) : InputOrigins.NewId();
+    private string NewReading() => context.HasCores && !Directory.Exists(directory)
+        ? context.Sink.KeptReading(context.Number) ?? InputOrigins.FirstId
+        : InputOrigins.NewId();
 
     private void Use(string reading)
     {

@@ -4,7 +4,6 @@ using System.Net;
 using Massif.Get.Parsers;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Gateways;
-using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
@@ -260,7 +259,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     }
 
     /// <inheritdoc />
-    public string KeptReading(int input) => _readings.GetValueOrDefault(input) ?? InputOrigins.FirstId;
+    public string? KeptReading(int input) => _readings.GetValueOrDefault(input);
 
     /// <inheritdoc />
     public void KeepReading(int input, string reading) => _ = CallAsync(() => ReadingAtHost(input, reading), CancellationToken.None);

@@ -46,7 +46,7 @@ internal sealed partial class InputOrigins(string input, InputContext context)
             return;
         }
 
-        if (saved is null && !hasPosition && context.HasCores) _reading = context.Sink.KeptReading(context.Number);
+        if (saved is null && !hasPosition && context.HasCores) _reading = context.Sink.KeptReading(context.Number) ?? FirstId;
         context.Sink.KeepReading(context.Number, _reading);
         if (saved is not null && from == FirstRead.End)
         {
