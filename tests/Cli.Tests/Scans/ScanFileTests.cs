@@ -74,7 +74,9 @@ public sealed class ScanFileTests : IDisposable
             """);
         var (scan, flaw) = (report.Scans.Single(), new Vulnerability("CVE-2024-0001", "Browser", "AV:N", null));
         Assert.Equal(("pc-1", "2025-06-02 09:00:00Z", 3389), (scan.Names.Single(), $"{scan.Time:u}", scan.Ports.Single().Number));
-        Assert.Equal(new(flaw with { OtherCves = "CVE-2024-0002" }, "", 0, "Browser: Apply the patch."), scan.Findings.Single());
+        Assert.Equal(
+            new(flaw with { OtherCves = "CVE-2024-0002", Login = ScanLogin.Unknown }, "", 0, "Browser: Apply the patch."),
+            scan.Findings.Single());
     }
 
     [Fact]
