@@ -97,3 +97,10 @@
       find: 'Saved == Removals'
       replace: 'Saved <= Removals'
   test: PurgeTests.Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again
+
+- name: 'R21: every erasure removes the names of sources'
+  patches:
+    - file: src/Mis.Edge/Modules/ErasureModule.cs
+      find: 'if (request.NamesSource)'
+      replace: 'if (request.Entry >= 0)'
+  test: PurgeTests.Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again

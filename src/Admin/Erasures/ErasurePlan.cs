@@ -60,6 +60,9 @@ internal sealed class ErasurePlan
     /// <summary>Gets what people have written with a name; null without names.</summary>
     public WrittenTexts? Written { get; private set; }
 
+    /// <inheritdoc cref="EventErasure.NamesSource"/>
+    public bool NamesSource => _context.Has(Feature.ErasedNames) && _search.SourceNames.Any(Names.OccursIn);
+
     /// <summary>Gets whether there is nothing to erase.</summary>
     public bool IsEmpty => Events.Count == 0 && Quotes is null;
 

@@ -34,6 +34,16 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
     private const int MaxEvents = 1_000_000; // Each core has all erased events in memory.
     private const int PageEvents = 10_000, ParallelReads = 8;
 
+    // The fields from which an edge makes the name of a source.
+    private static readonly string[] SourceFields =
+    [
+        "host.name", "process.name", "log.source.address", "labels.file", "labels.unit", "labels.topic", "labels.container.name",
+        "labels.orchestrator.namespace",
+    ];
+
+    /// <summary>Gets the parts of the source names of the events that <see cref="FindAsync"/> has returned.</summary>
+    public HashSet<string> SourceNames { get; } = [];
+
     /// <summary>
     /// Returns the events that a selection takes, oldest first. It fails unless the search has covered everything that the cores have.
     /// </summary>
@@ -46,8 +56,14 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         {
             if (page.Scope != scope) await RequireCompleteAsync(request, page, cancel);
             scope ??= page.Scope;
-            await foreach (var (place, content) in ReadEventsAsync(page, cancel))
-                if (selection.Take(content.View)) events.Add(place);
+            await foreach (var (place, content, json) in ReadEventsAsync(page, cancel))
+            {
+                if (!selection.Take(content.View)) continue;
+                events.Add(place);
+                foreach (var field in SourceFields)
+                    if (json.TryGetProperty(field, out var name)) SourceNames.Add($"{name}");
+            }
+
             if (events.Count > MaxEvents)
                 throw Failure.NotDone(
                     Invariant($"More than {MaxEvents:N0} events match. Erase them in parts, with --since and --until."));
@@ -61,7 +77,8 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
     /// <summary>Returns the events that a condition matches as in a search. The content of each is valid until the next.</summary>
     public IAsyncEnumerable<(EventToErase Place, EncodedEvent Content)> ReadAsync(
         string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel) =>
-        ReadPagesAsync(RequestFor(where, since, until), cancel).SelectMany(page => ReadEventsAsync(page, cancel));
+        ReadPagesAsync(RequestFor(where, since, until), cancel).SelectMany(page => ReadEventsAsync(page, cancel))
+            .Select(one => (one.Place, one.Content));
 
     /// <summary>Returns the events from a place on that an edge has read itself.</summary>
     public async IAsyncEnumerable<EventToErase> ReadLinesAsync(FeedPlace from, [EnumeratorCancellation] CancellationToken cancel)
@@ -70,7 +87,7 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         var scope = (await SearchAsync(request with { Where = null, Limit = 1, NewestFirst = true }, cancel)).Scope;
         if (scope.Last < from.Position) yield break;
         await foreach (var page in ReadPagesAsync(request with { Scope = scope, From = $"{from}" }, cancel))
-            await foreach (var (place, _) in ReadEventsAsync(page, cancel)) yield return place;
+            await foreach (var (place, _, _) in ReadEventsAsync(page, cancel)) yield return place;
     }
 
     private static SearchRequest RequestFor(string? where, DateTimeOffset? since, DateTimeOffset? until) =>
@@ -99,7 +116,7 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         }
     }
 
-    private async IAsyncEnumerable<(EventToErase Place, EncodedEvent Content)> ReadEventsAsync(
+    private async IAsyncEnumerable<(EventToErase Place, EncodedEvent Content, JsonElement Json)> ReadEventsAsync(
         SearchAnswer page, [EnumeratorCancellation] CancellationToken cancel)
     {
         var (draft, content) = (new EventDraft(), new EncodedEvent());
@@ -110,7 +127,7 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
                 EventJsonReader.Read(json, draft);
                 content.Set(draft);
                 var place = Read(found) with { OwnTime = content.View.OwnTime };
-                yield return (place with { Line = LineDigest.Of(place.Id.Edge, json, content.View) }, content);
+                yield return (place with { Line = LineDigest.Of(place.Id.Edge, json, content.View) }, content, json);
             }
         }
     }

@@ -104,7 +104,9 @@ internal static class EraseCommand
     private static async Task<List<ErasureRecord>> EraseAsync(
         DomainSession session, string reason, ErasurePlan plan, CancellationToken cancel)
     {
-        var parts = EventErasure.Split(reason, ErasureOperations.ToBatches(plan.Events), plan.Quotes);
+        var namesSource = plan.NamesSource;
+        var parts = EventErasure.Split(reason, ErasureOperations.ToBatches(plan.Events), plan.Quotes)
+            .Select(part => part with { NamesSource = namesSource }).ToList();
         if (parts is [var first, _, ..] && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
             session.Say(Invariant($"One proposal covers only a part (events: {first.Events}). Once it is applied, run this again."));
         await SavedErasures.TryAddLinesAsync(session, plan.Events);

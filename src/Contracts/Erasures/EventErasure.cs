@@ -73,6 +73,10 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     /// <remarks>It requires <see cref="Feature.ErasedNames"/>.</remarks>
     public bool IsRepeated { get; init; }
 
+    /// <summary>Gets whether an erased value is in the name of a source, such as its host, so that the edges remove those names.</summary>
+    /// <remarks>It requires <see cref="Feature.ErasedNames"/>.</remarks>
+    public bool NamesSource { get; init; }
+
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static EventErasure? Parse(string text, ConfigErrors errors) => Parse(text, errors, allowsQuotes: true);
 
@@ -88,7 +92,14 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
         if (error is null && batches.DistinctBy(batch => (batch.Position, batch.Channel)).Count() < batches.Count)
             error = "a channel of a batch is listed twice";
         var more = written as WithQuotes;
-        if (error is null) return new(written!.Reason, batches) { Quotes = more?.Quotes, IsRepeated = more?.Repeated == true };
+        if (error is null)
+        {
+            return new(written!.Reason, batches)
+            {
+                Quotes = more?.Quotes, IsRepeated = more?.Repeated == true, NamesSource = more?.NamesSource == true,
+            };
+        }
+
         errors.Add(DecisionKind.Erasure, 0, "", error);
         return null;
     }
@@ -123,8 +134,8 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     }
 
     /// <summary>Returns the text of the decision.</summary>
-    public string ToText() =>
-        ApiJson.Write(new WithQuotes(Reason, [.. Batches.Select(batch => batch.ToString())], Quotes, IsRepeated ? true : null));
+    public string ToText() => ApiJson.Write(new WithQuotes(
+        Reason, [.. Batches.Select(batch => batch.ToString())], Quotes, IsRepeated ? true : null, NamesSource ? true : null));
 
     /// <summary>Returns the change for the history.</summary>
     public Change Describe() => Change.Of(ChangeCode, ("events", Events), ("reason", Reason))
@@ -164,6 +175,7 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
                 + Invariant($"and notes or other texts (count: {Quotes.Texts?.Count ?? 0})"),
         },
         .. IsRepeated ? new[] { "it repeats an earlier erasure, so open cases do not block it" } : [],
+        .. NamesSource ? new[] { "the edges forget the names of their sources until these send again" } : [],
         $"reason: {Reason}",
     ];
 
@@ -179,6 +191,6 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
 
     private sealed record WithQuotes(
         string Reason, IReadOnlyList<string> Batches, [property: JsonPropertyOrder(1)] ErasedQuotes? Quotes = null,
-        [property: JsonPropertyOrder(2)] bool? Repeated = null)
+        [property: JsonPropertyOrder(2)] bool? Repeated = null, [property: JsonPropertyOrder(3)] bool? NamesSource = null)
         : Written(Reason, Batches);
 }

@@ -4,7 +4,8 @@ namespace Massif.Contracts;
 /// <param name="Entry">The ledger entry of the erasure.</param>
 /// <param name="Tenant">The name of its tenant.</param>
 /// <param name="AgeMilliseconds">At least so long ago it was decided. Unlike a time, this needs no common clock.</param>
-public sealed record PurgeRequest(long Entry, string Tenant, long AgeMilliseconds);
+/// <param name="NamesSource">Whether an erased value may be in the name of a source.</param>
+public sealed record PurgeRequest(long Entry, string Tenant, long AgeMilliseconds, bool NamesSource = false);
 
 /// <summary>The response of one machine of an edge to a <see cref="PurgeRequest"/>.</summary>
 /// <param name="Entry">That of the request.</param>

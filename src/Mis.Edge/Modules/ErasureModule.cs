@@ -70,7 +70,8 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
         var isPurged = damaged.Count == 0;
         foreach (var schedule in Schedules) isPurged &= schedule.Request(decided, now.Now);
         var tenant = request.Tenant == _parts.Domain[_parts.Self].Tenant ? null : request.Tenant;
-        isPurged &= Names.Request(tenant, from, request.Entry, now.WallNanoseconds - age, _parts.Domain.Quorums.Faults);
+        if (request.NamesSource)
+            isPurged &= Names.Request(tenant, from, request.Entry, now.WallNanoseconds - age, _parts.Domain.Quorums.Faults);
         var missing = agents.ListUnpurged(tenant, (now.WallNanoseconds - age) / 1_000_000_000);
         var response = new PurgeResponse(
             request.Entry, from.Index, _parts.Machine ?? 0, isPurged && missing is not null, missing?.Count ?? 0,

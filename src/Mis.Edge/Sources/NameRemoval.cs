@@ -4,8 +4,8 @@ namespace Massif.Mis.Edge.Sources;
 
 /// <summary>Removes the names of sources that only erased events may have had (R21).</summary>
 /// <remarks>
-/// An edge never learns what is erased, so every source of the tenant that has not spoken since loses its name. That takes requests of
-/// f + 1 cores, or a faulty one could keep the names out of all reports of silence.
+/// An edge learns only that some name is erased, so every source of the tenant that has not spoken since loses its name. That takes
+/// requests of f + 1 cores, or a faulty one could keep the names out of all reports of silence.
 /// </remarks>
 /// <param name="sources">The sources.</param>
 internal sealed class NameRemoval(SourceWatch sources)

@@ -166,6 +166,7 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
         {
             Quotes = request.Quotes,
             IsRepeated = request.IsRepeated ? true : null,
+            NamesSource = request.NamesSource ? true : null,
         };
         erasures.Add(EraseQuotes(begun, hasRedacted: false, ref state));
         Current = state with { Version = state.Version + 1, Erasures = erasures };

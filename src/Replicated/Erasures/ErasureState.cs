@@ -18,7 +18,7 @@ public sealed record ErasureState(
     internal static StateFormat Format { get; } = ErasurePost.Declare(new())
         .With<ErasureState>("version epoch done erasures reports unlinked")
         .With<UnlinkedAlarm>("id redaction has_lost_events erasure")
-        .With<StoredErasure>("record tenant after batches votes quotes finished_by is_repeated")
+        .With<StoredErasure>("record tenant after batches votes quotes finished_by is_repeated names_source")
         .With<ErasedQuotes>("audit_records alarms decisions texts")
         .With<ErasedText>("kind number id")
         .With<ErasedRecord>("entry second")
@@ -54,6 +54,9 @@ public sealed record StoredErasure(
 
     /// <summary>Gets true for <see cref="EventErasure.IsRepeated"/>, and otherwise null.</summary>
     public bool? IsRepeated { get; init; }
+
+    /// <summary>Gets true for <see cref="EventErasure.NamesSource"/>, and otherwise null.</summary>
+    public bool? NamesSource { get; init; }
 
     /// <summary>Returns whether a core is among <see cref="FinishedBy"/>.</summary>
     public bool IsFinishedBy(string core) => FinishedBy?.Contains(core) == true;

@@ -64,20 +64,22 @@ public sealed class PurgeTests
         for (var i = 0; i < 130; i++) Speak(Secret, "shop");
         edge.Send(0, "hello", "later");
         edge.Pass(3_000);
-        Request(edge, age: 5_000);
+        Request(edge, age: 5_000, namesSource: true);
         edge.Pass(2_000);
         edge.ReleaseAll();
-        Assert.True(Request(edge, age: 7_000).IsPurged);
+        Assert.True(Request(edge, age: 7_000, namesSource: true).IsPurged);
         Assert.Contains(Secret, Saved());
 
-        var request = Encoding.UTF8.GetBytes(ApiJson.Write(new PurgeRequest(7, DomainTenant.DefaultName, 7_500)));
-        edge.Receive("core2", EnvelopeContent.PurgeRequest, request);
+        var request = new PurgeRequest(7, DomainTenant.DefaultName, 7_500);
+        edge.Receive("core2", EnvelopeContent.PurgeRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request)));
+        Assert.Contains(Secret, Listed());
+        edge.Receive("core2", EnvelopeContent.PurgeRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request with { NamesSource = true })));
 
         Assert.Equal(["", "", "later"], Listed());
-        Assert.Equal((0, 1, false), (Saved().Count(), saves, Request(edge, age: 7_000).IsPurged));
+        Assert.Equal((0, 1, false), (Saved().Count(), saves, Request(edge, age: 7_000, namesSource: true).IsPurged));
         names.Saved = names.Removals;
         edge.Pass(1_000);
-        Assert.True(Request(edge, age: 8_000).IsPurged);
+        Assert.True(Request(edge, age: 8_000, namesSource: true).IsPurged);
         for (var i = 0; i < 30; i++) Speak("shop");
         Assert.Equal(["", "later", "shop"], Listed());
         Assert.Equal(["shop"], Saved());
@@ -174,10 +176,10 @@ public sealed class PurgeTests
         return Encoding.ASCII.GetString(bytes);
     }));
 
-    private static PurgeResponse Request(SharedEdge edge, long age)
+    private static PurgeResponse Request(SharedEdge edge, long age, bool namesSource = false)
     {
         edge.Links.Sent.Clear();
-        var request = new PurgeRequest(7, DomainTenant.DefaultName, age);
+        var request = new PurgeRequest(7, DomainTenant.DefaultName, age, namesSource);
         for (var path = 0; path < 3; path++) // Each response takes the next path, and only one is up.
             edge.Receive("core1", EnvelopeContent.PurgeRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request)));
         foreach (var (_, frame) in edge.Links.Sent)

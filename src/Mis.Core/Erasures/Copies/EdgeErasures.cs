@@ -84,7 +84,9 @@ internal sealed partial class EdgeErasures(
         {
             var byClock = (long)(time - record.Time).TotalMilliseconds - ClockMarginMilliseconds;
             var age = Math.Max(byClock, (now.Nanoseconds - wait.Began.Nanoseconds) / 1_000_000);
-            var body = Encoding.UTF8.GetBytes(ApiJson.Write(new PurgeRequest(record.Entry, tenant.Name, age)));
+            // A restored edge has its earlier names again, and a restore does not know the values.
+            var request = new PurgeRequest(record.Entry, tenant.Name, age, erasure.NamesSource ?? erasure.IsRepeated ?? false);
+            var body = Encoding.UTF8.GetBytes(ApiJson.Write(request));
             foreach (var edge in missing) send(edge.Index, body, _path);
             _path++;
             wait.NextRequest = now.PlusMilliseconds(RepeatMilliseconds);
