@@ -75,7 +75,6 @@ public static class Bench
     /// <exception cref="BenchException">A measurement failed.</exception>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRequest request, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(request);
         var rsyslog = request.Peers.Contains(Rsyslog.Name) ? Rsyslog.Find() : null; // First, as the rest takes minutes.
         var openSearch = request.Peers.Contains(OpenSearch.Name) ? OpenSearch.Find() : default((string, string)?);
         var victoriaLogs = request.Peers.Contains(VictoriaLogs.Name) ? VictoriaLogs.Find(name => PeerProcess.Find(name)) : null;

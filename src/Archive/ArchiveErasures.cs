@@ -77,7 +77,6 @@ public sealed class ArchiveErasures : IFileHost
     /// <remarks>If the disk cannot be written, the events are hidden nevertheless, and the next call stores them.</remarks>
     public void Set(ErasedSet erased)
     {
-        ArgumentNullException.ThrowIfNull(erased);
         using var scope = _setting.EnterScope();
         var from = FirstNeeded;
         if (_given != (erased, from) && Known.Set(erased.Between(from, ulong.MaxValue))) _cache.Clear();
@@ -98,7 +97,6 @@ public sealed class ArchiveErasures : IFileHost
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
     public void Withhold(ErasedSet events)
     {
-        ArgumentNullException.ThrowIfNull(events);
         using var scope = _setting.EnterScope();
         var view = _archive.View;
         var missing = events.Events.GroupBy(one => one.Position).Where(batch => view.Read(batch.Key).Count == 0);
@@ -145,7 +143,6 @@ public sealed class ArchiveErasures : IFileHost
     /// <exception cref="IOException">The cold catalog cannot be read.</exception>
     public IReadOnlyList<ErasureRemain> FindRemains(ErasedSet events)
     {
-        ArgumentNullException.ThrowIfNull(events);
         events = events.Between(FirstNeeded, ulong.MaxValue);
         if (events.IsEmpty) return [];
         if (!Current.Includes(events)) return [new(ErasurePlace.Local, "the archive does not know this erasure yet")];

@@ -97,7 +97,6 @@ public sealed record ArchiveRange(ulong First, ulong Last, long Events, long Byt
     /// <summary>Returns whether it has everything that a question is about.</summary>
     public bool Has(SearchQuestion question)
     {
-        ArgumentNullException.ThrowIfNull(question);
         return question.First >= First && question.Last <= Last && SkipsHoles(question)
             && Channels.Keys.Union(question.Channels.Keys)
                 .All(channel => question.FirstOf(channel) >= Channels.GetValueOrDefault(channel, First));

@@ -58,7 +58,6 @@ public sealed class ArchiveRepair
     /// <exception cref="IOException">The disk or a member cannot be read.</exception>
     public ArchivePatch? BeginGap(ChannelSelection channels, DateTimeOffset now, ulong awaited = 0)
     {
-        ArgumentNullException.ThrowIfNull(channels);
         while (FindGaps().FirstOrDefault(gap => gap.Channels.Only == channels.Only) is var gap && gap.Last > awaited)
             if (!TryComplete(gap, now, awaited, out var patch)) return patch;
         return null;
@@ -136,7 +135,6 @@ public sealed class ArchiveRepair
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public bool Store(ArchivePatch patch)
     {
-        ArgumentNullException.ThrowIfNull(patch);
         var (channels, _, last) = patch.Span;
         lock (_gate)
         {
@@ -160,7 +158,6 @@ public sealed class ArchiveRepair
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public bool SkipExpired(ArchivePatch patch, ulong first)
     {
-        ArgumentNullException.ThrowIfNull(patch);
         var (channels, _, last) = patch.Span;
         lock (_gate)
         {

@@ -199,7 +199,6 @@ public sealed class ArchiveView
     /// <exception cref="IOException">A block with that position cannot be read.</exception>
     public ArchiveCopy? Copy(ArchiveSpan span)
     {
-        ArgumentNullException.ThrowIfNull(span);
         if (span.Last > Range.Last) return null;
         var holes = FindNewestHoles(span);
         if (holes.TrueForAll(hole => hole.Last >= span.Last))

@@ -57,7 +57,6 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The directory cannot be used, or another version wrote it.</exception>
     public EventArchive(ArchiveOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         _options = options;
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(options.Directory);
         else Directory.CreateDirectory(options.Directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
@@ -325,7 +324,6 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="MemberException">A member does not provide blocks that the answer depends on.</exception>
     public void Search(Utf8JsonWriter json, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(question);
         if (!_options.IsColumnar && question.Level2Feature is { } feature)
             throw new SearchException($"{feature} requires feature level 2. Run: massif domain upgrade");
         try

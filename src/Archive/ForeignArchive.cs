@@ -20,8 +20,6 @@ public sealed class ForeignArchive
     /// <exception cref="InvalidDataException">It has too many blocks.</exception>
     public ForeignArchive(string directory, Func<string, bool> mayOpen, Action<string> onMalformed)
     {
-        ArgumentNullException.ThrowIfNull(mayOpen);
-        ArgumentNullException.ThrowIfNull(onMalformed);
         var files = new List<ArchiveFile>();
         foreach (var name in Directory.EnumerateFileSystemEntries(directory).Take(FilesMax).Select(path => Path.GetFileName(path)))
         {

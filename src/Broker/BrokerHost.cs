@@ -72,8 +72,6 @@ public sealed class BrokerHost
     /// <summary>Adds the memory that clients and cores can make a broker use.</summary>
     public static void AddTo(MemoryBound bound, MqttOptions limits)
     {
-        ArgumentNullException.ThrowIfNull(bound);
-        ArgumentNullException.ThrowIfNull(limits);
         bound.Add("buffers of MQTT connections", limits.ConnectionsMax, (3 * limits.PacketBytesMax) + (2 * ClientWire.BytesMax));
         bound.Add(
             "MQTT sessions", limits.ConnectionsMax + SessionTable.PersistentMax, 96 * (InFlight.MessagesMax + Publisher.ReceiveMaximum));

@@ -213,11 +213,8 @@ public sealed class Alarm
     public Alarm WithoutLinks() => new(this) { Links = [] };
 
     /// <summary>Returns this revision with the techniques and the author of its rule, for readers that do not know the rules.</summary>
-    public Alarm WithAttack(RuleSet rules)
-    {
-        ArgumentNullException.ThrowIfNull(rules);
-        return rules.Find(RuleId)?.Definition is { } rule ? new(this) { Techniques = [.. rule.Attack], Author = rule.Author } : this;
-    }
+    public Alarm WithAttack(RuleSet rules) =>
+        rules.Find(RuleId)?.Definition is { } rule ? new(this) { Techniques = [.. rule.Attack], Author = rule.Author } : this;
 
     /// <summary>Returns this revision with a target, or unchanged for null.</summary>
     public Alarm WithTarget(AlarmKeyField? target) => target is null ? this : new(this) { Target = target };

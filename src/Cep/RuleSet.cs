@@ -83,7 +83,6 @@ public sealed class RuleSet
     /// </summary>
     public long StateBytesMax(int edges, CorrelationLimits limits)
     {
-        ArgumentNullException.ThrowIfNull(limits);
         var tables = Rules.Where(rule => rule.Model is null).Sum(rule => KeyTable.BytesMax(rule, limits)
             + ((long)(StreamTable.BytesPerEvent + (rule.CountsAlarms ? AlarmEvidence.Bytes : 0)) * limits.Occurrences));
         return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
@@ -105,7 +104,6 @@ public sealed class RuleSet
     /// <param name="others">Where to look for counted rules that this set lacks; the first one with an ID is used.</param>
     public IReadOnlyList<RuleDefinition> WithCounted(IReadOnlyList<RuleDefinition> wanted, IEnumerable<RuleDefinition>? others = null)
     {
-        ArgumentNullException.ThrowIfNull(wanted);
         if (!wanted.Any(rule => rule.CountedRules().Any())) return wanted;
         var own = Rules.Select(rule => rule.Definition).ToList();
         List<RuleDefinition> all = IsComplete ? own : [.. (others ?? []).ExceptBy(own.Select(rule => rule.Id), rule => rule.Id), .. own];

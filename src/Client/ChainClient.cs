@@ -14,7 +14,6 @@ public static class ChainClient
     /// <param name="cancel">Cancels the requests.</param>
     public static async Task<IReadOnlyList<ChainPage>> FetchAsync(DomainDescription known, ClientOptions options, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(options);
         if (known is { CopyFor: not null }) return []; // A signature covers the whole description.
         options = options.In(known) with { Follower = null };
         var cores = options.Replicas.Select(address => new ReplicaConnection(address, options) { AcceptsAnyKey = true }).ToList();
@@ -31,7 +30,6 @@ public static class ChainClient
     /// <summary>Returns a later description for a tenant's key, if f + 1 of the known cores return the same; otherwise null.</summary>
     public static async Task<DomainDescription?> FetchCopyAsync(DomainDescription known, ClientOptions options, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(options);
         if (TenantCopy.TenantOf(known, options.Certificate) is null) return null;
         using var client = new VotingClient(options.In(known) with { Follower = null });
         var response = await client.QueryAsync(DecisionApi.Copy, Empty.Value, cancel);
@@ -44,14 +42,12 @@ public static class ChainClient
     public static Task<IReadOnlyList<ChainPage>> ReadAsync(
         VotingClient client, DomainDescription domain, uint epoch, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
         return AskAsync(client.Connections, client.Options, domain, epoch, cancel);
     }
 
     /// <summary>Returns whether n - f cores know no later description. It reuses the client's connections, so it suits polling.</summary>
     public static async Task<bool> IsCurrentAsync(VotingClient client, DomainDescription domain, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var pages = await ReadAsync(client, domain, domain.Epoch, cancel);
         return pages.Count(page => page.Descriptions.Count == 0) >= client.Options.AllCorrect;
     }

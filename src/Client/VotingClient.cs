@@ -19,7 +19,6 @@ public sealed class VotingClient : IDisposable
     /// <summary>Creates a client. It connects at the first query.</summary>
     public VotingClient(ClientOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         _options = options;
         _replicas = [.. options.Replicas.Select(address => new ReplicaConnection(address, options))];
     }

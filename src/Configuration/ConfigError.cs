@@ -64,7 +64,6 @@ public sealed class ConfigErrors
     /// <summary>Adds one mistake.</summary>
     public void Add(ConfigError error)
     {
-        ArgumentNullException.ThrowIfNull(error);
         if (error.Omitted > 0 && _items.Count == MaxItems) Count += error.Omitted;
         else if (!TryOmit(error.File, error.Line)) Insert(error);
     }
@@ -76,7 +75,6 @@ public sealed class ConfigErrors
     /// <summary>Adds the mistakes of another file.</summary>
     public void AddRange(IEnumerable<ConfigError> errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         foreach (var error in errors) Add(error);
     }
 

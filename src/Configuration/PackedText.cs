@@ -15,11 +15,7 @@ public static class PackedText
     private const int UsualRatio = 8;
 
     /// <summary>Returns the text as it is signed: packed if it is longer than 256 KiB.</summary>
-    public static string Pack(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return text.Length <= PlainMax ? text : Compress(text);
-    }
+    public static string Pack(string text) => text.Length <= PlainMax ? text : Compress(text);
 
     /// <summary>Returns whether a text is in the compressed format.</summary>
     public static bool IsPacked(string text) => text?.StartsWith(Start, StringComparison.Ordinal) == true;
@@ -40,7 +36,6 @@ public static class PackedText
     /// <summary>The same, with another limit.</summary>
     public static string? Unpack(string text, out string error, int maxBytes)
     {
-        ArgumentNullException.ThrowIfNull(text);
         error = "";
         if (!IsPacked(text)) return text;
         var base64 = text.AsSpan(Start.Length).TrimEnd('\n');

@@ -11,7 +11,6 @@ public static class Spelling
     /// <remarks>Case and leading hyphens are ignored. Ties are broken alphabetically, so the result is deterministic.</remarks>
     public static string? Closest(string word, IEnumerable<string> candidates)
     {
-        ArgumentNullException.ThrowIfNull(word);
         var typed = Normalize(word);
         var limit = typed.Length <= ShortWord ? Math.Min(1, typed.Length - 1) : 2;
         return candidates.Select(name => (Name: name, Cost: Cost(typed, Normalize(name), limit)))

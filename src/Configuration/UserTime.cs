@@ -27,7 +27,6 @@ public static class UserTime
     /// <summary>Parses a duration such as <c>90s</c>, <c>1h30m</c>, <c>1.5h</c> or <c>2 days</c>; null if it has another form.</summary>
     public static TimeSpan? ParseDuration(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (text.Length > LengthMax || DurationForm.Match(text.Trim()) is not { Success: true } match) return null;
         var ticks = 0m;
         foreach (var (number, unit) in match.Groups["number"].Captures.Zip(match.Groups["unit"].Captures))

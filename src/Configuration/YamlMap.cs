@@ -220,7 +220,6 @@ public sealed partial record YamlMap : YamlNode
     /// <summary>Lets a reader ask for its keys without noting mistakes in them, so that <see cref="End"/> knows these keys too.</summary>
     public void Know(Action<YamlMap> read)
     {
-        ArgumentNullException.ThrowIfNull(read);
         var map = new YamlMap(Line, Location, File, _entries, new ConfigErrors());
         read(map);
         Asked.UnionWith(map.Asked);

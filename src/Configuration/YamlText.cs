@@ -17,7 +17,6 @@ public static partial class YamlText
     /// <param name="changed">Keys with other values.</param>
     public static string Of(YamlMap map, int indent, IReadOnlyDictionary<string, string?>? changed = null)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var entries = map.Entries.OrderBy(entry => entry.Value.Line)
             .Where(entry => changed?.ContainsKey(entry.Key) != true)
             .Select(entry => (entry.Key, Text: Of(entry.Value, indent)))

@@ -39,7 +39,6 @@ public sealed record DomainArchive(int Days)
     /// <summary>Returns each retention that is shorter in other settings. The channel is null for those that neither lists.</summary>
     public IEnumerable<(string? Channel, int Days, int Shorter)> ShorterIn(DomainArchive other)
     {
-        ArgumentNullException.ThrowIfNull(other);
         if (other.Days < Days) yield return (null, Days, other.Days);
         foreach (var channel in Channels.Keys.Union(other.Channels.Keys).Order(StringComparer.Ordinal))
         {
@@ -50,7 +49,6 @@ public sealed record DomainArchive(int Days)
     /// <summary>Returns these settings with the longer of the two retentions for each channel.</summary>
     public DomainArchive AtLeast(DomainArchive other)
     {
-        ArgumentNullException.ThrowIfNull(other);
         var channels = Channels.Keys.Union(other.Channels.Keys);
         return this with
         {

@@ -344,7 +344,6 @@ public sealed class DomainDescription
     /// <param name="name">Its name in errors.</param>
     public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) Parse(string text, string name = "domain.yaml")
     {
-        ArgumentNullException.ThrowIfNull(text);
         var digest = Digest.Of(Encoding.UTF8.GetBytes(text));
         if (Array.Find(LatelyRead, entry => entry?.Text == digest) is { } known) return (known.Domain, []);
         var read = ParseAnew(text, name);
@@ -368,7 +367,6 @@ public sealed class DomainDescription
     /// <remarks>A decision that is signed with a view is for its tenant. A view must not be edited or written.</remarks>
     public DomainDescription ViewOf(DomainTenant tenant)
     {
-        ArgumentNullException.ThrowIfNull(tenant);
         if (tenant.Number == Tenant.Number) return this;
         var view = (DomainDescription)MemberwiseClone();
         view.Tenant = tenant;

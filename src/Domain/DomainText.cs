@@ -10,7 +10,6 @@ public static class DomainText
     /// <summary>Returns the text of a description.</summary>
     public static string Of(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         Reb.Protocol.Invariant.Holds(domain.Tenant.IsDefault); // A view would turn a tenant's operators into the provider's.
         var text = new Lines();
         text.Add($"# Domain \"{domain.Name}\": settings that must be equal on every node. Each node has a copy.");

@@ -350,9 +350,5 @@ public static class Features
     public static bool IsAt(this Feature feature, int level) => level >= feature.Level();
 
     /// <summary>Returns whether the feature is in effect in the domain's epoch.</summary>
-    public static bool Has(this DomainDescription domain, Feature feature)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return feature.IsAt(domain.FeatureLevel);
-    }
+    public static bool Has(this DomainDescription domain, Feature feature) => feature.IsAt(domain.FeatureLevel);
 }

@@ -24,7 +24,6 @@ public static class S3Syntax
     /// <summary>Reads <c>credentials</c>, and reports the files that this source lacks or cannot use.</summary>
     public static void CheckCredentials(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         string[] keys = ["access_key_file", "secret_key_file", "session_token_file"];
         var implied = keys.Any(map.Has) ? S3CredentialSource.Files : S3CredentialSource.Environment;
         var source = map.Enum<S3CredentialSource>("credentials", implied);

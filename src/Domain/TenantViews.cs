@@ -4,54 +4,35 @@ namespace Massif.Domain;
 public static class TenantViews
 {
     /// <summary>Returns the default tenant and all others that are not removed.</summary>
-    public static IEnumerable<DomainTenant> PresentTenants(this DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return domain.Tenants.Where(tenant => !tenant.IsRemoved).Prepend(DomainTenant.Default);
-    }
+    public static IEnumerable<DomainTenant> PresentTenants(this DomainDescription domain) =>
+        domain.Tenants.Where(tenant => !tenant.IsRemoved).Prepend(DomainTenant.Default);
 
     /// <summary>Returns a tenant, also the default one; null if there is none of this name, or it was removed.</summary>
     public static DomainTenant? FindTenant(this DomainDescription domain, string name) =>
         domain.PresentTenants().FirstOrDefault(tenant => tenant.Name == name);
 
     /// <summary>Returns the tenant with a number, even if it was removed; null for <see cref="DomainTenant.Nobody"/>.</summary>
-    public static DomainTenant? TenantAt(this DomainDescription domain, ushort number)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return number == 0 ? DomainTenant.Default : domain.Tenants.ElementAtOrDefault(number - 1);
-    }
+    public static DomainTenant? TenantAt(this DomainDescription domain, ushort number) =>
+        number == 0 ? DomainTenant.Default : domain.Tenants.ElementAtOrDefault(number - 1);
 
     /// <summary>Returns the operators of the provider and all tenants. Use it to recognize a key, never to give it rights.</summary>
-    public static IEnumerable<DomainOperator> AllOperators(this DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return domain.Operators.Where(one => one.Tenant is null).Concat(domain.Tenants.SelectMany(tenant => tenant.Operators));
-    }
+    public static IEnumerable<DomainOperator> AllOperators(this DomainDescription domain) =>
+        domain.Operators.Where(one => one.Tenant is null).Concat(domain.Tenants.SelectMany(tenant => tenant.Operators));
 
     /// <summary>Returns the gateways that can write the outputs of a view's tenant: its own, and the provider's.</summary>
-    public static IReadOnlyList<DomainNode> UsableGateways(this DomainDescription view)
-    {
-        ArgumentNullException.ThrowIfNull(view);
-        return [.. view.Gateways.Where(gateway => gateway.Tenant == view.Tenant.Name || gateway.Tenant == DomainTenant.DefaultName)];
-    }
+    public static IReadOnlyList<DomainNode> UsableGateways(this DomainDescription view) =>
+        [.. view.Gateways.Where(gateway => gateway.Tenant == view.Tenant.Name || gateway.Tenant == DomainTenant.DefaultName)];
 
     /// <summary>Returns whether an edge may send events of a tenant.</summary>
-    public static bool MayServe(this DomainNode edge, string tenant)
-    {
-        ArgumentNullException.ThrowIfNull(edge);
-        return edge.Tenant == tenant || edge.Serves.Contains(DomainTenant.All) || edge.Serves.Contains(tenant);
-    }
+    public static bool MayServe(this DomainNode edge, string tenant) =>
+        edge.Tenant == tenant || edge.Serves.Contains(DomainTenant.All) || edge.Serves.Contains(tenant);
 
     /// <summary>Returns whether the cores accept a tenant's batches from an edge: it serves the tenant, or is draining it.</summary>
     public static bool MayDeliver(this DomainNode edge, string tenant) =>
         edge.MayServe(tenant) || edge.Draining.Contains(DomainTenant.All) || edge.Draining.Contains(tenant);
 
     /// <summary>Returns whether the batches of an edge can belong to several tenants.</summary>
-    public static bool IsShared(this DomainNode edge)
-    {
-        ArgumentNullException.ThrowIfNull(edge);
-        return edge.Serves.Count > 0 || edge.Draining.Count > 0;
-    }
+    public static bool IsShared(this DomainNode edge) => edge.Serves.Count > 0 || edge.Draining.Count > 0;
 
     /// <summary>Returns the number of a batch's tenant; <see cref="DomainTenant.Nobody"/> if it must be rejected.</summary>
     /// <param name="domain">The domain in the epoch that orders the batch.</param>
@@ -59,7 +40,6 @@ public static class TenantViews
     /// <param name="named">The tenant in its header; 0 for the owner of the edge.</param>
     public static ushort TenantOfBatch(this DomainDescription domain, ushort edge, ushort named)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (domain.Tenants.Count == 0) return named == 0 ? named : DomainTenant.Nobody;
         if (named == 0) return domain.OwnerOf(edge);
         return domain.TenantAt(named) is { IsRemoved: false } tenant && domain.Nodes[edge].MayDeliver(tenant.Name)

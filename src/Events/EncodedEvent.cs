@@ -51,7 +51,6 @@ public sealed class EncodedEvent
     /// <summary>Copies the event of a draft.</summary>
     public void Set(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if (TrySet(draft, 0)) return;
         _bytes = new byte[Length];
         TrySet(draft, 0);
@@ -61,7 +60,6 @@ public sealed class EncodedEvent
     public void Set(EncodedEvent other)
     {
         const int Alignment = 32;
-        ArgumentNullException.ThrowIfNull(other);
         var bytes = other._bytes.AsSpan(other._at, other.Length);
         if (bytes.Length > _bytes.Length || bytes.Length + (2 * Alignment) < _bytes.Length)
             _bytes = new byte[(bytes.Length + Alignment - 1) / Alignment * Alignment];
@@ -86,7 +84,6 @@ public sealed class EncodedEvent
     /// <summary>Fills a draft with the event; its old contents are removed.</summary>
     public void CopyTo(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         draft.Set(View);
         (draft.Action, draft.Dataset, draft.ParserName) = (Action, Dataset, ParserName);
     }

@@ -25,7 +25,6 @@ public sealed class EncodedEvents
     /// <summary>Copies the event of a draft to a place. False if the memory is used up.</summary>
     public bool TrySet(int place, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         var one = _places[place];
         if (!one.TrySet(draft, _used)) return false;
         _used += one.Length;

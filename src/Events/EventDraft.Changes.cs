@@ -16,11 +16,7 @@ public sealed partial class EventDraft
     /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form. So is
     /// a text that is too costly to search.
     /// </remarks>
-    public void Replace(Replacements replacements)
-    {
-        ArgumentNullException.ThrowIfNull(replacements);
-        (_rewriter ??= new(this)).Replace(replacements);
-    }
+    public void Replace(Replacements replacements) => (_rewriter ??= new(this)).Replace(replacements);
 
     /// <summary>Sets another raw line, and removes the fields of the table other than numbers.</summary>
     internal void ResetValues(ReadOnlySpan<byte> line)

@@ -12,7 +12,6 @@ public sealed partial class EventDraft
     /// <remarks>It is only for the edge itself. No input and no parser may pass on a word of a sender.</remarks>
     public bool AddTag(EventWord word)
     {
-        ArgumentNullException.ThrowIfNull(word);
         if (EventTags.Contains(Tags, word.Utf8)) return false;
         var at = _tagsLength == 0 ? 0 : _tagsLength + 1;
         if (at + word.Utf8.Length > _tags.Length)

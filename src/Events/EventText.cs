@@ -37,7 +37,6 @@ public static class EventText
     /// <remarks>Inside a JSON string these escapes have the same meaning as the characters, so JSON remains equivalent.</remarks>
     public static string Printable(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var result = default(StringBuilder);
         var copied = 0;
         for (var at = 0; at < text.Length;)

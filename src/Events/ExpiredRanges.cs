@@ -16,7 +16,6 @@ public sealed class ExpiredRanges : IEquatable<ExpiredRanges>
     /// <summary>Joins the ranges of each channel, which may overlap and come in any order.</summary>
     public ExpiredRanges(IEnumerable<(string Channel, IEnumerable<Run> Runs)> channels)
     {
-        ArgumentNullException.ThrowIfNull(channels);
         foreach (var (channel, runs) in channels) _channels[channel] = Join(runs);
         Last = _channels.Values.Max(runs => runs is [.., var last] ? last.Last : 0);
     }
@@ -36,7 +35,6 @@ public sealed class ExpiredRanges : IEquatable<ExpiredRanges>
     /// <summary>Reads the text; null if it is malformed.</summary>
     public static ExpiredRanges? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var channels = new List<(string, IEnumerable<Run>)>();
         foreach (var part in text.Split(','))
         {

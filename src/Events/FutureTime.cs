@@ -15,7 +15,6 @@ public static class FutureTime
     /// <summary>Moves the time of a replayed event back to its receipt and flags it, if its year was assumed and it is later.</summary>
     public static void Limit(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if ((draft.Flags & EventFlags.YearAssumed) == 0 || draft.Time is not { } time || time <= draft.TimeObserved) return;
         draft.Time = draft.TimeObserved;
         draft.Flags |= EventFlags.Future;
@@ -25,7 +24,6 @@ public static class FutureTime
     /// <summary>Gives a draft the time of the replayed event from which it follows, and also how far that one was ahead.</summary>
     public static void CopyTime(in EventView from, EventDraft to)
     {
-        ArgumentNullException.ThrowIfNull(to);
         to.Time = from.EventTime;
         if ((from.Flags & EventFlags.Future) == 0) return;
         to.Flags |= EventFlags.Future;

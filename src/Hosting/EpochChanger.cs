@@ -20,7 +20,6 @@ public sealed class EpochChanger(NodeRuntime<HostInput> runtime, Action<NodeConf
     /// <summary>Handles <see cref="NodeRuntime{TInput}.OnShown"/>.</summary>
     public void OnShown(ShownDescription shown)
     {
-        ArgumentNullException.ThrowIfNull(shown);
         if (shown.IsTrue) _ = ChangeAsync(shown.Text);
     }
 

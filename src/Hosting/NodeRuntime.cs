@@ -38,7 +38,6 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <param name="machine">Which machine of a paired edge this is: 1 or 2; otherwise 0.</param>
     public NodeRuntime(NodeConfig config, NodeSupervisor actors, Func<HostInput, TInput> wrap, ILogger logger, byte machine = 0)
     {
-        ArgumentNullException.ThrowIfNull(config);
         (Config, _actors, _wrap, _logger) = (config, actors, wrap, logger);
         _diskInbox = Host.AddInbox("disk", DiskAnswers);
         _requestInbox = Host.AddInbox("requests", Requests);
@@ -106,7 +105,6 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <summary>Continues with the last of some verified descriptions. The others are only stored, for peers and agents.</summary>
     public void Adopt(IReadOnlyList<SignedText> descriptions)
     {
-        ArgumentNullException.ThrowIfNull(descriptions);
         var files = Config.Options.Descriptions;
         try
         {
@@ -171,7 +169,6 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <param name="change">Changes the host, in one of its turns, while all links are down.</param>
     public async Task ChangeDomainAsync(NodeConfig next, Action<LinkManager> change)
     {
-        ArgumentNullException.ThrowIfNull(next);
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _links.Join(next.Domain);
         await Links.EndEpochAsync(next.Domain);

@@ -47,7 +47,6 @@ public sealed class RelayNode : INode, ISynchronousHost<HostInput>
     public static async Task<INode> StartAsync(
         NodeConfig config, NodeSupervisor actors, Misbehaviours misbehave, Func<bool> misbehaveNow, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(config);
         var node = new RelayNode(config, actors, misbehave, misbehaveNow, logger);
         try
         {

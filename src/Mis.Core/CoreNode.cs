@@ -103,7 +103,6 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
     public static async Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(config);
         if (config.Domain.Has(Feature.Custody)) CorePlatform.Require();
         var node = new CoreNode(config, actors, rules, logger);
         try

@@ -20,7 +20,6 @@ public sealed record AgentCommandOptions(DomainDescription Domain, NodeIndex Edg
     /// <summary>Returns whether this agent executes a command of its edge's state (K10).</summary>
     public bool IsOwn(EdgeCommand command)
     {
-        ArgumentNullException.ThrowIfNull(command);
         if (command.IsBlock) return Limits.Enforcers.Any(enforcer => enforcer.Applies(command.Kind));
         if (command.Kind == CommandKind.Allow) return Limits.Enforcers.Count > 0;
         return OnDemand.IsForAgents(command) && (command.Value == OnDemand.AllAgents || Names.Contains(command.Value));

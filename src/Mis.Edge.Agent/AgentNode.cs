@@ -95,7 +95,6 @@ public sealed partial class AgentNode : INode
     /// <exception cref="StorageFormatException">The queue has another format version.</exception>
     public static async Task<INode> StartAsync(AgentOptions options, INodeSupervisor actors, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var node = new AgentNode(options, actors, logger);
         try
         {

@@ -56,7 +56,6 @@ public sealed class InputGaps
     /// <summary>Passes the gaps on, until the function returns false. That gap and those after it go on waiting.</summary>
     public void PassOn(Func<InputGap, bool> take)
     {
-        ArgumentNullException.ThrowIfNull(take);
         lock (_gate)
         {
             while (_waiting.TryPeek(out var gap) && take(gap)) _waiting.Dequeue();

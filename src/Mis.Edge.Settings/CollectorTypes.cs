@@ -25,7 +25,6 @@ public static class CollectorTypes
     /// <summary>Reads an entry of <c>edge.collectors</c>: the keys of its type, and those that all types have.</summary>
     public static CollectorOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var words = string.Join(", ", All.Select(one => one.Name));
         var type = entry.Value("type", word => Array.Find(All, one => one.Name == word), words);
         if (type is null) Array.ForEach(All, other => entry.Know(map => other.Read(name, map)));

@@ -67,11 +67,8 @@ public sealed record EdgeOptions(
         Inputs.Where(input => input.TenantEntry is not null).Select(input => (input.Tenant!, input.TenantEntry!));
 
     /// <summary>Returns the settings that <see cref="Read(YamlMap)"/> has read.</summary>
-    public static EdgeOptions Of(NodeOptions node)
-    {
-        ArgumentNullException.ThrowIfNull(node);
-        return node.Edge as EdgeOptions ?? throw new ArgumentException($"{node.Id} is not an edge.", nameof(node));
-    }
+    public static EdgeOptions Of(NodeOptions node) =>
+        node.Edge as EdgeOptions ?? throw new ArgumentException($"{node.Id} is not an edge.", nameof(node));
 
     /// <summary>Reads the section with the standard kinds of input.</summary>
     public static EdgeOptions Read(YamlMap section) => Read(section, InputKinds.All);
@@ -82,7 +79,6 @@ public sealed record EdgeOptions(
     /// <param name="parsers">The parsers of an edge that runs already; null to read them.</param>
     public static EdgeOptions Read(YamlMap section, IReadOnlyList<InputKind> kinds, ParserSet? parsers = null)
     {
-        ArgumentNullException.ThrowIfNull(section);
         if (parsers is null) parsers = ReadParsers(section);
         else if (section.Has("parsers")) section.Text("parsers");
         var options = new EdgeOptions(

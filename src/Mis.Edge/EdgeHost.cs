@@ -78,8 +78,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         IMembers? members = null,
         IBatchPackers? packers = null)
     {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(parts);
         (_options, _localParsers) = (options, options.Parsers);
         parts = parts with { Machine = pair?.Machine };
         _streams = new(options, parts, packers, now);
@@ -185,7 +183,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         var largest = _options.Inputs.Max(input => input.Messages.BytesMax);
         var partial = _options.PartialFrameBytesMax + (4L * (largest + TcpConnection.ChunkBytes));
         bound.Add("incomplete messages (partial_frames_mib)", partial);
@@ -304,7 +301,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Reads the next messages with other parsers, and reports it as an event.</summary>
     public void ChangeParsers(ParserChange change, in ClockReading now)
     {
-        ArgumentNullException.ThrowIfNull(change);
         _path.Read(now);
         UseParsers(change.Parsers, _centralParsers);
         _reports.Report(EventActions.ConfigurationChanged, change.Text, now);

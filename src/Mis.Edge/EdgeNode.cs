@@ -138,7 +138,6 @@ public sealed partial class EdgeNode : INode
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
     public static async Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(config);
         var (pair, certificate) = PairOf(config);
         var node = new EdgeNode(config, pair, certificate, actors, logger);
         try

@@ -16,7 +16,6 @@ public static class OutputSettings
     /// <summary>Reads and checks the destinations and formats of all outputs; mistakes are added to the errors of their maps.</summary>
     public static void Check(OutputList outputs)
     {
-        ArgumentNullException.ThrowIfNull(outputs);
         var files = new HashSet<(string Gateway, string Path)>();
         foreach (var output in outputs.Outputs)
         {

@@ -23,8 +23,6 @@ public static class OutputTest
     /// <summary>The same, within the addresses that a tenant may reach.</summary>
     internal static async Task<string> RunAsync(OutputDefinition output, TimeProvider time, AddressLimit? limit, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(output);
-        ArgumentNullException.ThrowIfNull(time);
         var (options, format) = OutputSettings.Of(output);
         if (options is FileDestinationOptions)
             throw new DestinationException($"{options.Target} cannot be tested: only the gateway may write to it. See: massif output ls");

@@ -56,7 +56,6 @@ public sealed class DomainDirectory(string path)
     /// <param name="approved">The proposal with its approvals.</param>
     public bool Resume(SignedText approved)
     {
-        ArgumentNullException.ThrowIfNull(approved);
         if (PreparedFor(approved).FirstOrDefault() is not { } prepared) return false;
         if (prepared != Staged)
         {
@@ -138,9 +137,6 @@ public sealed class DomainDirectory(string path)
         DomainDescription domain, SignedText decision, IReadOnlyCollection<INewMember> made, string rules,
         CertificateAuthority? nextAuthority = null)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(decision);
-        ArgumentNullException.ThrowIfNull(made);
         PutAside();
         DomainFiles.MakeDirectory(Staged);
         if (nextAuthority is not null) AuthorityFiles.Write(Staged, nextAuthority);
@@ -187,7 +183,6 @@ public sealed class DomainDirectory(string path)
     /// <remarks>Renewals are not written to the directories of nodes, which need the whole chain and fetch it themselves.</remarks>
     public void Follow(IReadOnlyList<ChainStep> steps)
     {
-        ArgumentNullException.ThrowIfNull(steps);
         using var exclusive = Lock();
         var epoch = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Epoch ?? 0;
         if (epoch < steps[0].Text.Epoch) return; // An earlier write failed. Skipping its change could lose prepared keys.
@@ -202,7 +197,6 @@ public sealed class DomainDirectory(string path)
     /// <summary>Stores a later description in the directory of a tenant's key, if that can be written.</summary>
     public void FollowCopy(DomainDescription copy)
     {
-        ArgumentNullException.ThrowIfNull(copy);
         var file = Path.Combine(path, DescriptionFile);
         try
         {
@@ -219,7 +213,6 @@ public sealed class DomainDirectory(string path)
     /// <param name="decision">The description that the cores have now.</param>
     public void Install(SignedText decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         var (domain, _) = DomainDescription.Parse(decision.Text);
         foreach (var node in domain!.Nodes.Where(node => node.Role == NodeRole.Retired))
         {
@@ -252,11 +245,7 @@ public sealed class DomainDirectory(string path)
     }
 
     /// <summary>Writes a description to every copy in this directory.</summary>
-    public void Update(SignedText decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        Update(MembersIn([path]), decision);
-    }
+    public void Update(SignedText decision) => Update(MembersIn([path]), decision);
 
     /// <summary>Reads the domain's certificate authority.</summary>
     /// <exception cref="IOException"><c>ca.key</c> is missing or does not match.</exception>
@@ -266,7 +255,6 @@ public sealed class DomainDirectory(string path)
     /// <exception cref="IOException">The directory has another CA.</exception>
     public void ReissueCertificates(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         OpenAuthority(domain.Name).Dispose();
         AuthorityFiles.Reissue(path, domain);
     }

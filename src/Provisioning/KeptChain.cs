@@ -18,7 +18,6 @@ public sealed class KeptChain(string domainDirectory)
     /// <summary>Stores verified descriptions if the folder can be written, and deletes the oldest.</summary>
     public void Add(IEnumerable<SignedText> descriptions)
     {
-        ArgumentNullException.ThrowIfNull(descriptions);
         try
         {
             Directory.CreateDirectory(Folder);

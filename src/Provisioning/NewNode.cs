@@ -38,7 +38,6 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     /// <param name="nodeText">Its <c>node.yaml</c>, which stays as it is.</param>
     public static NewNode InPlaceOf(DomainNode old, string nodeText)
     {
-        ArgumentNullException.ThrowIfNull(old);
         var keys = NodeKeys.Create();
         var node = old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public, StartWarden = null };
         var made = new NewNode(node, keys, nodeText);
@@ -58,9 +57,6 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
         DomainDescription domain, IReadOnlyCollection<NodeOptions> others, NodeRole role, string id, string host, Func<PortKind, int> port,
         IReadOnlyList<HostPort>? brokerEdges = null, bool hasAgents = false)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(others);
-        ArgumentNullException.ThrowIfNull(port);
         var defaults = new DomainMakerOptions
         {
             Name = domain.Name,

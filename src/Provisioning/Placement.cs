@@ -16,7 +16,6 @@ public sealed record Placement(IReadOnlyList<string> Hosts, IReadOnlyList<string
     /// <summary>Returns a node with its host, site and cluster.</summary>
     public DomainNode Place(DomainNode node)
     {
-        ArgumentNullException.ThrowIfNull(node);
         node = node with { Cluster = NameFor(node.Id, Clusters) ?? node.Cluster };
         return node with { Host = NameFor(node.Id, Hosts) ?? node.Host, Site = NameFor(node.Id, Sites) ?? node.Site };
     }

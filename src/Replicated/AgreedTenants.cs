@@ -136,7 +136,6 @@ public sealed class AgreedTenants : IOrderedApplication
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_all.Length == 0) return;
         var head = destination.GetSpan(HeadBytes);
         BinaryPrimitives.WriteInt64LittleEndian(head, _time);

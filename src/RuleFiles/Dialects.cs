@@ -14,11 +14,7 @@ public static class Dialects
     }
 
     /// <summary>Returns the dialect of a domain's epoch.</summary>
-    public static Dialect Of(DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return At(domain.FeatureLevel);
-    }
+    public static Dialect Of(DomainDescription domain) => At(domain.FeatureLevel);
 
     /// <summary>Returns a dialect and then the earlier ones. What a domain accepted at an earlier level may be valid only there.</summary>
     public static IEnumerable<Dialect> DownFrom(Dialect newest) => Enum.GetValues<Dialect>().Where(one => one <= newest).Reverse();

@@ -23,8 +23,6 @@ public static class PartedRules
     /// <summary>Like <see cref="RuleFile.Parse"/> for a client, which compiles a large file and then an edited version of it.</summary>
     public static RuleSet? Parse(string file, ConfigErrors errors, RuleSet? previous = null)
     {
-        ArgumentNullException.ThrowIfNull(file);
-        ArgumentNullException.ThrowIfNull(errors);
         if (file.Length <= MaxWholeLength) return RuleFile.Parse(Name, file, errors);
         if (SetsOfFiles.TryGetValue(file, out var known)) return known;
         if (file.Length > RulePartList.MaxFileLength)
@@ -53,9 +51,6 @@ public static class PartedRules
     public static RuleSet? Compile(
         IReadOnlyList<string> hashes, Func<int, RuleFilePart> load, ConfigErrors errors, RuleSet? previous, Dialect dialect)
     {
-        ArgumentNullException.ThrowIfNull(hashes);
-        ArgumentNullException.ThrowIfNull(load);
-        ArgumentNullException.ThrowIfNull(errors);
         var known = previous?.Dialect == dialect && ChunksOfSets.TryGetValue(previous, out var found) ? found : [];
         var chunks = new Dictionary<string, RuleFileChunk>(StringComparer.Ordinal);
         var definitions = new List<RuleDefinition>();

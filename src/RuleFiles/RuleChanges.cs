@@ -22,8 +22,6 @@ public sealed record RuleChanges(
     /// <summary>Compares two sets.</summary>
     public static RuleChanges Between(RuleSet before, RuleSet after)
     {
-        ArgumentNullException.ThrowIfNull(before);
-        ArgumentNullException.ThrowIfNull(after);
         var old = before.Rules.ToDictionary(rule => rule.Definition.Id, StringComparer.Ordinal);
         var ids = after.Rules.Select(rule => rule.Definition.Id).ToHashSet(StringComparer.Ordinal);
         return new(
@@ -103,7 +101,6 @@ public sealed record RuleChanges(
     /// <summary>Returns everything about a reaction in words, such as <c>simulated: deny source.ip for 1 h at all edges</c>.</summary>
     public static string ReactionText(RuleReaction reaction)
     {
-        ArgumentNullException.ThrowIfNull(reaction);
         var edges = reaction.IsAtOrigin ? "the edges of the alarm"
             : reaction.Edges.Count == 0 ? "all edges"
             : string.Join(", ", reaction.Edges);

@@ -44,7 +44,6 @@ public static class RuleFile
     private static RuleSet? ParseWithin(
         string file, string text, ConfigErrors errors, Dialect dialect, PatternCost? limit, int maxRules)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var cache = Caches[(int)dialect];
         if (cache.TryGetValue(text, out var known) && known.Rules.Length <= maxRules
             && (limit is null || known.Cost.ExcessOver(limit.Value) is null)) return known;
@@ -66,9 +65,6 @@ public static class RuleFile
     /// <summary>Adds an error if the rules need a higher feature level than the domain has, and returns whether they do not.</summary>
     public static bool CheckLevel(string file, RuleSet rules, DomainDescription domain, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(rules);
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(errors);
         var dialect = Dialects.Of(domain);
         if (rules.Dialect > dialect && rules.At(dialect).Dialect > dialect)
         {

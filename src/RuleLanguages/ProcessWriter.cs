@@ -9,7 +9,6 @@ public static class ProcessWriter
     /// <summary>Returns the key <c>net</c> in flow style, which is valid in any map, with a separator before each transition.</summary>
     public static string Net(PetriNet net, string separator)
     {
-        ArgumentNullException.ThrowIfNull(net);
         var transitions = net.Transitions.Select(one =>
             $"{separator}{{{(one.Activity is "" ? "" : $"activity: {Name(one.Activity)}, ")}from: {List(one.From)}, to: {List(one.To)}}}");
         return $"net: {{start: {List(net.Start)}, end: {List(net.End)}, transitions: [{string.Join(',', transitions)}]}}";

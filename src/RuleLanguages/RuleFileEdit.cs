@@ -14,8 +14,6 @@ public static class RuleFileEdit
     /// <param name="errors">Gets the mistakes.</param>
     public static string? Replace(string text, Func<string, bool> isReplaced, string added, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(isReplaced);
-        ArgumentNullException.ThrowIfNull(added);
         if (ReadItems("rules", text, errors) is not { } file) return null;
         if (file.Items.Count == 0) return $"rules:\n{added}";
         var lines = file.Lines.GetRange(0, file.Items[0].Start);
@@ -27,7 +25,6 @@ public static class RuleFileEdit
     /// <summary>Returns a valid file without some keys of its rules. It removes only a key that has one line to itself.</summary>
     public static string WithoutKeys(string text, params string[] keys)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var lines = text.Split('\n');
         var found = from rule in YamlDocument.Parse("rules", text, new())?.Maps("rules", 0, int.MaxValue) ?? []
                     from key in keys
@@ -50,7 +47,6 @@ public static class RuleFileEdit
     /// <param name="errors">Receives the errors.</param>
     public static string? Copy(string text, string source, IReadOnlySet<string> ids, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(ids);
         if (ReadItems("rules", text, errors) is not { } file || ReadItems("source", source, errors) is not { } from) return null;
         var copies = from.Items.FindAll(item => ids.Contains(item.Id));
         var present = file.Items.Select(item => item.Id).ToHashSet(StringComparer.Ordinal);
@@ -99,8 +95,6 @@ public static class RuleFileEdit
 
     private static (List<string> Lines, List<Item> Items, int Indent)? ReadItems(string file, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(text);
-        ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         var rules = (root.Entries.GetValueOrDefault("rules") as YamlList)?.Items.OfType<YamlMap>().ToList() ?? [];
         var lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n').ToList();

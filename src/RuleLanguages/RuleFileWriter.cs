@@ -17,7 +17,6 @@ public static class RuleFileWriter
     /// <param name="indent">How many spaces come before each item.</param>
     public static string Items(IEnumerable<RuleDefinition> rules, int indent = 2)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         var text = new StringBuilder();
         foreach (var rule in rules) Write(text, rule, new string(' ', indent));
         return text.ToString();

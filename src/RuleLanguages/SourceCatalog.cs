@@ -24,7 +24,6 @@ public sealed class SourceCatalog
     /// <summary>Adds fields of a dataset (<c>source.ip</c>, <c>labels.NAME</c>).</summary>
     public void Add(string dataset, IEnumerable<string> fields)
     {
-        ArgumentNullException.ThrowIfNull(fields);
         if (!_fields.TryGetValue(dataset, out var known)) _fields.Add(dataset, known = new(StringComparer.Ordinal));
         known.UnionWith(fields);
     }

@@ -21,7 +21,6 @@ public static class AtomicFile
     /// <param name="sync">False if the caller syncs many files and their directories later.</param>
     public static void Write(string path, Action<FileStream> write, bool isPrivate = false, string? temporary = null, bool sync = true)
     {
-        ArgumentNullException.ThrowIfNull(write);
         temporary ??= path + ".new";
         DeleteAbandoned(new(temporary));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, Share = FileShare.Read };
@@ -52,7 +51,6 @@ public static class AtomicFile
     /// <summary>Moves files durably into a directory of the same file system, which is created if necessary.</summary>
     public static void MoveInto(string directory, IEnumerable<string> files)
     {
-        ArgumentNullException.ThrowIfNull(files);
         SyncDirectory(Directory.CreateDirectory(directory).Parent!.FullName);
         foreach (var file in files) File.Move(file, Path.Combine(directory, Path.GetFileName(file)), overwrite: true);
         SyncDirectory(directory);

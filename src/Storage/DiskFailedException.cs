@@ -19,16 +19,12 @@ public sealed class DiskFailedException : IOException
     }
 
     /// <summary>Makes the exception for a file that the operating system cannot read.</summary>
-    public static DiskFailedException Unreadable(string path, long offset, Exception cause)
-    {
-        ArgumentNullException.ThrowIfNull(cause);
-        return new($"{path} cannot be read at byte {offset}: {cause.Message}", cause);
-    }
+    public static DiskFailedException Unreadable(string path, long offset, Exception cause) =>
+        new($"{path} cannot be read at byte {offset}: {cause.Message}", cause);
 
     /// <summary>Creates the exception for confirmed data that is missing or changed.</summary>
     public static DiskFailedException Changed(LogDamage damage)
     {
-        ArgumentNullException.ThrowIfNull(damage);
         return new(damage.Reason.TrimEnd('.')); // The reason has file and offset.
     }
 }

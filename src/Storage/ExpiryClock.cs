@@ -59,7 +59,6 @@ public sealed class ExpiryClock
     /// <param name="gaps">The steps and the downtime that other nodes have seen, oldest first.</param>
     public long InheritedLag(long age, IReadOnlyList<(long From, long To)> gaps)
     {
-        ArgumentNullException.ThrowIfNull(gaps);
         var (reached, uncounted, lag) = (TimeFor(age) - _elapsed, age - _elapsed, 0L);
         for (var i = gaps.Count - 1; i >= 0; i--)
         {
@@ -80,7 +79,6 @@ public sealed class ExpiryClock
     /// <summary>Passes its state to a function that stores it. If that throws, <see cref="NeedsSave"/> does not change.</summary>
     public void Save(Action<byte[]> write)
     {
-        ArgumentNullException.ThrowIfNull(write);
         long[] numbers = [_elapsed, _wallOffset, _newestStamp, .. _offsets.SelectMany(one => new[] { one.Offset, one.Until })];
         var bytes = new byte[4 + (8 * numbers.Length)];
         for (var i = 0; i < numbers.Length; i++) BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(4 + (8 * i)), numbers[i]);

@@ -74,8 +74,6 @@ public sealed class FileDisk : IDisk, IDisposable
         string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? errorChanged)
     {
         ArgumentException.ThrowIfNullOrEmpty(directory);
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(synced);
         directory = Path.GetFullPath(directory);
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(directory);
         else Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);

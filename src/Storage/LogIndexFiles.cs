@@ -25,7 +25,6 @@ public sealed class LogIndexFiles(IDisk disk, string name, uint layout)
     /// <summary>Deletes the indexes of logs that have no files, because a release without indexes or an operator removed them.</summary>
     public static void DeleteOrphans(IDisk disk)
     {
-        ArgumentNullException.ThrowIfNull(disk);
         var files = disk.Files;
         var logs = files.Select(file => file.Split('-')[0]).ToHashSet(StringComparer.Ordinal);
         foreach (var file in files)
@@ -53,7 +52,6 @@ public sealed class LogIndexFiles(IDisk disk, string name, uint layout)
     /// <summary>Writes an index, whose bytes must not change afterwards. The log must have written or scanned file N - 1.</summary>
     public void Write(RecordLog log, long before, ReadOnlyMemory<byte> bytes)
     {
-        ArgumentNullException.ThrowIfNull(log);
         if (log.LastRecordOf(before - 1) is not var (offset, check)) return;
         var header = new byte[HeaderBytes];
         BinaryPrimitives.WriteUInt32LittleEndian(header.AsSpan(4), layout);

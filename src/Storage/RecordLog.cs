@@ -78,7 +78,6 @@ public sealed class RecordLog
     /// <exception cref="IOException">The disk cannot be read.</exception>
     public static RecordLog Open(IDisk disk, string name, int fileBytes = FileBytesDefault, bool isComplete = false)
     {
-        ArgumentNullException.ThrowIfNull(disk);
         ArgumentOutOfRangeException.ThrowIfLessThan(fileBytes, 4096);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(fileBytes, 1024 * 1024 * 1024);
         var isName = name is { Length: > 0 and <= LogFileFormat.NameCharactersMax }
@@ -217,7 +216,6 @@ public sealed class RecordLog
     /// <exception cref="IOException">The disk cannot be read.</exception>
     public void Scan(RecordAddress from, long beforeFile, RecordVisitor visit)
     {
-        ArgumentNullException.ThrowIfNull(visit);
         foreach (var file in _files)
         {
             if (file.Index < from.FileIndex || file.Index >= beforeFile) continue;

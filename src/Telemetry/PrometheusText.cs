@@ -13,7 +13,6 @@ public static class PrometheusText
     /// <exception cref="ArgumentException">A name has a character that the format does not allow.</exception>
     public static string Write(IEnumerable<Metric> metrics)
     {
-        ArgumentNullException.ThrowIfNull(metrics);
         var text = new StringBuilder();
         foreach (var metric in metrics)
         {

@@ -63,7 +63,6 @@ public sealed class ConsoleServer : IAsyncDisposable
     /// <exception cref="IOException">The port is in use, or a file cannot be read.</exception>
     public static async Task<ConsoleServer> StartAsync(ConsoleOptions options, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(options);
         if (!IPAddress.IsLoopback(options.Listen.Address) && options.Team?.Certificate is null)
         {
             throw new ArgumentException(

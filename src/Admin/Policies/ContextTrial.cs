@@ -15,11 +15,7 @@ public sealed record TrialSources(
     Func<CancellationToken, Task<AlarmList>> Alarms)
 {
     /// <summary>Returns the sources of a client.</summary>
-    public static TrialSources Of(VotingClient cores)
-    {
-        ArgumentNullException.ThrowIfNull(cores);
-        return new(cores.SearchAsync, cores.KeptSinceAsync, cores.GetAlarmsAsync);
-    }
+    public static TrialSources Of(VotingClient cores) => new(cores.SearchAsync, cores.KeptSinceAsync, cores.GetAlarmsAsync);
 }
 
 /// <summary>Compares the commands of a context with past connections and logins. It changes nothing.</summary>

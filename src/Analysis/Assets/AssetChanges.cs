@@ -9,8 +9,6 @@ public static class AssetChanges
     /// <summary>Returns the totals of the new version, followed by each difference.</summary>
     public static IEnumerable<Change> Between(Assets before, Assets after)
     {
-        ArgumentNullException.ThrowIfNull(before);
-        ArgumentNullException.ThrowIfNull(after);
         return
         [
             Change.Of("assets.replaced", ("assets", after.All.Count), ("zones", after.Zones.Count), ("trusts", after.Trusts.Count)),

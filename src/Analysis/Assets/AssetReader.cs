@@ -18,7 +18,6 @@ public static class AssetReader
     /// <summary>Returns the assets; null after adding errors.</summary>
     public static Assets? Parse(string name, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(name, text, errors) is not { } root) return null;
         var places = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
@@ -33,7 +32,6 @@ public static class AssetReader
     /// <summary>Parses the text of a decision, which is compressed if it is long.</summary>
     public static Assets? ParsePacked(string packed, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var text = PackedText.Unpack(packed, out var error);
         if (text?.Length <= YamlDocument.FileBytesMax) return Parse("assets", text, errors);
         errors.Add("assets", 0, "", text is null ? error : "exceeds 4 MiB");

@@ -43,7 +43,6 @@ public class DrawBook(Func<IReadOnlyList<CoreRenewal>> renewals, Action<string> 
     /// <summary>Replaces the pool (V7).</summary>
     public void Replace(long revision, ImagePool pool, IReadOnlyList<CoreImage> running)
     {
-        ArgumentNullException.ThrowIfNull(pool);
         Change(Current with
         {
             Revision = revision,

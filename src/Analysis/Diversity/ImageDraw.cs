@@ -12,7 +12,6 @@ public static class ImageDraw
     /// <summary>Returns the candidates for a core, the best first (V2, V3); empty if the pool has none.</summary>
     public static IReadOnlyList<ImageOdds> OddsOf(DiversityState state, string core)
     {
-        ArgumentNullException.ThrowIfNull(state);
         var pool = state.Pool;
         if (pool.Candidates.Count == 0) return [];
         var others = state.Draws.Select(draw => draw.Result).OfType<CoreImage>().Concat(state.Running)
@@ -45,8 +44,6 @@ public static class ImageDraw
     /// <summary>Returns the state after a core has been renewed from an image.</summary>
     public static DiversityState After(DiversityState state, CoreImage result)
     {
-        ArgumentNullException.ThrowIfNull(state);
-        ArgumentNullException.ThrowIfNull(result);
         return state with
         {
             Running = [.. state.Running.Where(one => one.Core != result.Core), result],

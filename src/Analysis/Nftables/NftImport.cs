@@ -24,7 +24,6 @@ public sealed record NftImport(string Policy, int Permissions, int Prohibitions,
     /// <exception cref="FormatException">The text is no such ruleset, or it is too complex.</exception>
     public static NftImport Read(string json, IEnumerable<AddressRange> host, ILookup<string, AddressRange> interfaces)
     {
-        ArgumentNullException.ThrowIfNull(json);
         try
         {
             // nft prints warnings about the tables of iptables-nft, which are often captured with the JSON.

@@ -10,8 +10,6 @@ public static class PolicyLimits
     /// <summary>Returns a warning if the cores would reject the commands of a context; otherwise null.</summary>
     public static string? WarningOf(ResponsePolicy policy, ActiveContext context, DomainDescription domain, CommandPolicy commands)
     {
-        ArgumentNullException.ThrowIfNull(policy);
-        ArgumentNullException.ThrowIfNull(context);
         var about = policy.FindContext(context.Name)?.About;
         var effect = policy.EffectOf(context with { Subject = context.Subject is { } text ? about?.FindSubject(text) : null });
         var cause = effect.Flows.Select(flow => Restrictions.CauseOf(CommandVerb.Restrict, flow.ToString(), domain, commands))

@@ -29,7 +29,6 @@ public static class PolicyReader
     /// <summary>Reads a policy, and checks it for conflicts, for size and against a domain. Returns null after adding errors.</summary>
     public static ResponsePolicy? Parse(string name, string text, Assets assets, ConfigErrors errors, DomainDescription? domain = null)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var (before, budget) = (errors.Count, new WorkBudget());
         var policy = Read(name, text, assets, errors, budget);
         if (policy is not null && errors.Count == before && (domain is null || PolicyLimits.Check(name, policy, domain, errors)))

@@ -22,11 +22,7 @@ public sealed class PolicyTriggers(ResponsePolicy policy)
     public IEnumerable<PolicyContext> Of(string rule) => _byRule[rule];
 
     /// <summary>Returns the contexts that an alarm starts, if it names a member of their group.</summary>
-    public IEnumerable<PolicyContext> Match(Alarm alarm)
-    {
-        ArgumentNullException.ThrowIfNull(alarm);
-        return Match(alarm.RuleId, alarm.Key, alarm.Process);
-    }
+    public IEnumerable<PolicyContext> Match(Alarm alarm) => Match(alarm.RuleId, alarm.Key, alarm.Process);
 
     /// <summary>Returns the contexts that an alarm with this rule, key and finding starts.</summary>
     public IEnumerable<PolicyContext> Match(string rule, IReadOnlyList<AlarmKeyField> key, ProcessFinding? process)

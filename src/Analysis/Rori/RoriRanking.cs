@@ -12,7 +12,6 @@ public static class RoriRanking
     /// <summary>Returns the countermeasures, best first. Equal ones keep their order.</summary>
     public static IReadOnlyList<RankedCountermeasure> Rank(RoriModel model)
     {
-        ArgumentNullException.ThrowIfNull(model);
         var rated = model.Countermeasures.Select(one => new RankedCountermeasure(one, model.RoriOf(one)));
         return [.. rated.OrderByDescending(one => one.Rori)];
     }
@@ -20,7 +19,6 @@ public static class RoriRanking
     /// <summary>Returns all pairs of countermeasures, best first.</summary>
     public static IReadOnlyList<RankedPair> RankPairs(RoriModel model)
     {
-        ArgumentNullException.ThrowIfNull(model);
         var all = model.Countermeasures;
         var pairs = all.SelectMany((first, index) => all.Skip(index + 1).Select(second => Combine(model, first, second)));
         return [.. pairs.OrderByDescending(pair => pair.Rori)];

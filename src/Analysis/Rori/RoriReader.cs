@@ -17,7 +17,6 @@ public static class RoriReader
     /// <summary>Reads a model, and leaves other keys to the caller. The result can be ranked even after errors.</summary>
     public static RoriModel Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var (ale, aiv, countermeasures) = (Amount(map, "ale"), Amount(map, "aiv"), new List<Countermeasure>());
         foreach (var item in map.Maps("countermeasures", 1, MaxCountermeasures).Take(MaxCountermeasures))
         {

@@ -21,7 +21,6 @@ public sealed class RoriRobustness
     /// <summary>Ranks a model and its variations.</summary>
     public RoriRobustness(RoriModel model)
     {
-        ArgumentNullException.ThrowIfNull(model);
         Ranking = RoriRanking.Rank(model);
         Best = BestOf(Ranking);
         var all = Variations(model with { Countermeasures = [.. Ranking.Select(one => one.Countermeasure)] }).ToList(); // A tie is no flip.
@@ -63,7 +62,6 @@ public sealed class RoriRobustness
     /// <summary>Describes one of <see cref="Flips"/> in a sentence.</summary>
     public string Describe(RoriVariation flip)
     {
-        ArgumentNullException.ThrowIfNull(flip);
         var input = flip.Of is null ? flip.Input.ToUpperInvariant() : $"the {flip.Input} of \"{flip.Of}\"";
         var (up, down) = flip.Order.Zip(Names(Ranking)).FirstOrDefault(pair => pair.First != pair.Second);
         var result = flip.Best == Best ? $"\"{up}\" overtakes \"{down}\"" : flip.Best is null ? "none pays off" : $"\"{flip.Best}\" wins";

@@ -65,7 +65,6 @@ public sealed class ErasedSet
     /// <summary>Returns whether it has all events of another set.</summary>
     public bool Includes(ErasedSet other)
     {
-        ArgumentNullException.ThrowIfNull(other);
         foreach (var key in other._keys.Span)
             if (_keys.Span.BinarySearch(key) < 0) return false;
         return true;
@@ -74,7 +73,6 @@ public sealed class ErasedSet
     /// <summary>Returns what remains of some batches. Events keep their numbers, and an emptied batch is left out.</summary>
     public List<PlacedBatch> RemoveFrom(IEnumerable<PlacedBatch> batches)
     {
-        ArgumentNullException.ThrowIfNull(batches);
         var remaining = new List<PlacedBatch>();
         var builder = default(BatchBuilder);
         foreach (var placed in batches)

@@ -27,7 +27,6 @@ public sealed class StoreListing
     /// <summary>Adds an entry, unless it is full, or the object is archived.</summary>
     public void Add(ListedObject listed)
     {
-        ArgumentNullException.ThrowIfNull(listed);
         if (IsFull || listed.IsArchived) return;
         var isVerified = !_verified.IsNew(listed.Name) && !_verified.HasChanged(listed.Name, listed.Version, listed.Stamp);
         _hashes.Add(HashOf(listed.Name, listed.Length, isVerified));

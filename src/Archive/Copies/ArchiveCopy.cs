@@ -25,7 +25,6 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     /// <summary>Reads an untrusted copy; null if it is malformed or does not fit the span.</summary>
     public static ArchiveCopy? Read(ReadOnlyMemory<byte> bytes, ArchiveSpan span)
     {
-        ArgumentNullException.ThrowIfNull(span);
         try
         {
             var copy = new ArchiveCopy(BinaryPrimitives.ReadUInt64LittleEndian(bytes.Span), PlacedBatch.ReadAll(bytes[HeadBytes..], null))
@@ -61,7 +60,6 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     /// <summary>Encodes it.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var head = destination.GetSpan(HeadBytes);
         BinaryPrimitives.WriteUInt64LittleEndian(head, First);
         BinaryPrimitives.WriteUInt64LittleEndian(head[sizeof(ulong)..], IsExpired ? ExpiredMark : SingleCoreUntil);
@@ -84,7 +82,6 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     /// <summary>Returns whether it is well-formed, within the size limit, and a copy of the end of a span.</summary>
     public bool Fits(ArchiveSpan span)
     {
-        ArgumentNullException.ThrowIfNull(span);
         var unpacked = 0L;
         for (var i = 0; i < Batches.Count; i++)
         {

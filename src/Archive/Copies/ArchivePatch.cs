@@ -64,7 +64,6 @@ public sealed class ArchivePatch
     /// <summary>Adds a verified copy of <see cref="Wanted"/>.</summary>
     public void Prepend(ArchiveCopy copy)
     {
-        ArgumentNullException.ThrowIfNull(copy);
         var (blocks, first, began) = (new List<byte[]>(), copy.First, default(long?));
         for (var i = 0; i < copy.Batches.Count; i++)
         {

@@ -13,7 +13,6 @@ public sealed record RemovedObjects(long Count, DateTimeOffset? LockedUntil)
     /// <exception cref="IOException">The store does not work.</exception>
     public static async Task<RemovedObjects> DeleteAsync(TenantStore store, string domain, DateTimeOffset now, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(store);
         string[] tags = [$"-{ColdObject.TagOf(domain)}", $"-{ColdObject.TagOf($"{domain}/index")}"];
         var left = new RemovedObjects(0, null);
         await foreach (var (name, version) in store.ListVersionsAsync("", cancel))

@@ -71,7 +71,6 @@ public sealed class TableFile : IDisposable
     /// <param name="write">Takes each line.</param>
     public async Task WriteCsvAsync(Func<string, Task> write)
     {
-        ArgumentNullException.ThrowIfNull(write);
         var path = _path + ".csv";
         try
         {

@@ -10,7 +10,6 @@ public sealed record ChannelAge(DateTimeOffset? Local, DateTimeOffset? Cold)
     /// <summary>Returns that of a channel with its own files, or with the empty name that of the shared files. For any thread.</summary>
     public static ChannelAge Of(EventArchive archive, string channel)
     {
-        ArgumentNullException.ThrowIfNull(archive);
         var view = archive.View;
         var first = view.Range.Channels.GetValueOrDefault(channel, view.Range.First);
         var local = view.Files.Where(blocks => !blocks.IsEmpty && blocks[0].File.Channel == channel)

@@ -12,7 +12,6 @@ public sealed record ChannelSize(string Channel, int Days, long Bytes, long Cold
     /// <summary>Returns the sizes of an archive, the shared files first. For any thread.</summary>
     public static IReadOnlyList<ChannelSize> Of(EventArchive archive)
     {
-        ArgumentNullException.ThrowIfNull(archive);
         var (view, options) = (archive.View, archive.Options);
         var packed = view.PackedFiles.Where(blocks => !blocks.IsEmpty).ToLookup(blocks => blocks[0].File.Channel);
         var apart = view.Shared.Except.Select(name => SizeOf(name, packed[name].Sum(blocks => blocks.Sum(LengthOf)))).ToList();

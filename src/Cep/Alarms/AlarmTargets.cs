@@ -28,7 +28,6 @@ public sealed class AlarmTargets
     /// <summary>Returns the target; null if the key has one, or if the batch has no event of the alarm that names one.</summary>
     public AlarmKeyField? Find(Alarm alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         if (AlarmRoles.TargetOf(alarm.Key) is not null || !TryFindEvent(alarm, out var view)) return null;
         return Read(view, EventField.DestinationAddress) ?? Read(view, EventField.Host);
     }

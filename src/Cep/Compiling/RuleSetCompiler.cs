@@ -61,7 +61,6 @@ public static class RuleSetCompiler
         /// <param name="error">The first error, with the ID of its rule.</param>
         public RuleSet? Extend(RuleSet added, out string? error)
         {
-            ArgumentNullException.ThrowIfNull(added);
             var replaced = rules.Rules.Select(rule => added.Find(rule.Definition.Id) ?? rule);
             var all = new RuleSet([.. replaced, .. added.Rules.Where(rule => rules.Find(rule.Definition.Id) is null)], rules.Dialect);
             List<RuleDefinition> definitions = [.. all.Rules.Select(rule => rule.Definition)];
@@ -81,7 +80,6 @@ public static class RuleSetCompiler
         IReadOnlyList<RuleDefinition> definitions, out ImmutableArray<RuleError> errors, bool isPartial, Dialect dialect,
         PatternBudget budget, RuleSet? previous)
     {
-        ArgumentNullException.ThrowIfNull(definitions);
         if (AlarmRisk.CheckSet(definitions, dialect) is { } tooMany)
         {
             errors = [tooMany];

@@ -10,7 +10,6 @@ public static class FieldSyntax
     /// <summary>Returns a name as a condition must spell it.</summary>
     public static string Quote(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         if (name.Length > 0 && name.All(IsNamePart)) return name;
         return name.StartsWith(Prefix, StringComparison.Ordinal) ? Prefix + Token.InQuotes(name[Prefix.Length..]) : Token.InQuotes(name);
     }
@@ -18,7 +17,6 @@ public static class FieldSyntax
     /// <summary>Returns a name without the quotes or backticks around it, or around its part after <c>labels.</c>.</summary>
     public static string Unquote(string written)
     {
-        ArgumentNullException.ThrowIfNull(written);
         var at = 0;
         return ReadQuoted(written, ref at) is { } name && at == written.Length ? name : written;
     }

@@ -43,7 +43,6 @@ public sealed class CorrelationEngine
     /// <summary>Creates an engine without state.</summary>
     public CorrelationEngine(RuleSet rules, CorrelationLimits? limits = null)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         _rules = rules;
         _limits = limits ?? new();
         _state = new(rules, _limits, new());
@@ -140,8 +139,6 @@ public sealed class CorrelationEngine
     /// <param name="output">Receives the alarms.</param>
     public BatchOutcome OnBatch(in SourceStream stream, ulong seq, BatchMatches matches, ICorrelationOutput output)
     {
-        ArgumentNullException.ThrowIfNull(matches);
-        ArgumentNullException.ThrowIfNull(output);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(seq, Occurrence.SeqMax);
         var edge = _state.EdgeOf(stream.Edge);
         var progress = edge.Find(stream) ?? new(stream);
@@ -187,7 +184,6 @@ public sealed class CorrelationEngine
     /// <summary>Does what is due at <see cref="LatestTime"/>: revisions of alarms, and alarms for events that did not come.</summary>
     public void OnTime(ICorrelationOutput output)
     {
-        ArgumentNullException.ThrowIfNull(output);
         AdoptRules(output);
         _state.Instances.OnTime(LatestTime);
         FlushFindings(output);
@@ -198,8 +194,6 @@ public sealed class CorrelationEngine
     /// <summary>Gives a new alarm of a scheduled search to the rules that count it. It counts at the time of its run.</summary>
     public void CountScheduled(Alarm alarm, long time, ICorrelationOutput output)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
-        ArgumentNullException.ThrowIfNull(output);
         if (output.IsSuppressed(alarm) || !_rules.Counting.Contains(alarm.RuleId)) return;
         _ = _state.EdgeOf(alarm.Stream.Edge); // A snapshot refers to the edge of each counted alarm, even to the empty one.
         var newest = alarm.Events.LastOrDefault();

@@ -19,7 +19,6 @@ public sealed record ErasedTraces(long First, long Last, byte[] Digests)
     /// <summary>Returns whether the events were the first or the last to show a link.</summary>
     public bool HasSupplied(EntityLink link)
     {
-        ArgumentNullException.ThrowIfNull(link);
         if (link.Channel.Length == 0 || !(IsInPeriod(link.First) || IsInPeriod(link.Last))) return false;
         if (link.Source is "host" or "sender" && Has(OfHost(link.Name))) return true;
         return Has(OfLink(link.Name, link.Address)) || Has(OfLink("", link.Address)); // A renewal need not repeat the name.

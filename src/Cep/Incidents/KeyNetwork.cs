@@ -35,7 +35,6 @@ public static class KeyNetwork
     /// <param name="wanted">The value.</param>
     public static string? ErrorIn(string field, string wanted)
     {
-        ArgumentNullException.ThrowIfNull(wanted);
         if (!wanted.Contains('/', StringComparison.Ordinal) || !IsFor(field)) return null;
         if (!AssetNetwork.TryParse(wanted, out var network)) return $"{wanted} is not a network such as 10.1.0.0/16 or 2001:db8::/32";
         var (least, prefix) = network.First.IsIPv4 ? (IPv4PrefixMin, network.Bits - IPv4Offset) : (IPv6PrefixMin, network.Bits);

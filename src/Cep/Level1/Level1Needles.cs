@@ -15,7 +15,6 @@ public static class Level1Needles
     /// <summary>Returns the rules with this prefilter and the same digests; the same instance if it makes no difference.</summary>
     public static RuleSet ApplyTo(RuleSet rules)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         return rules.Rules.Any(IsAffected)
             ? new([.. rules.Rules.Select(rule => IsAffected(rule) ? Compile(rule) : rule)], Dialect.Untyped)
             : rules;

@@ -20,7 +20,6 @@ public static class MeaningChanges
     /// <summary>Returns the reasons for a rule, each as a clause.</summary>
     public static IEnumerable<string> In(RuleDefinition rule)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         var amount = rule.Sum + rule.Average + rule.Percentile;
         var ofAlarms = rule.Steps.Append(rule.Unless).OfType<RuleStep>().Select(step => step.Where).Append(rule.Where)
             .Except(rule.EventConditions());

@@ -125,7 +125,6 @@ public sealed class BatchMatches
     /// <summary>Writes them for another machine; nothing if a rule is undecided, because it may have more fuel there.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_undecided is not null) return;
         destination.WriteFlag(IsReadable);
         destination.WriteByte(Quality is { } quality ? (byte)(1 + (byte)quality) : (byte)0);
@@ -142,7 +141,6 @@ public sealed class BatchMatches
     /// <param name="channels">How many channels the domain has.</param>
     public static BatchMatches? Read(ReadOnlySpan<byte> bytes, RuleSet rules, int channels)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         if (bytes.IsEmpty) return null;
         try
         {

@@ -32,7 +32,6 @@ public sealed class EventMatcher
     /// <param name="channels">The names of the channels that the domain has.</param>
     public EventMatcher(RuleSet rules, ImmutableArray<string> channels)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         (_rules, _channels) = (rules.Reading(_source), [.. channels.Select(Encoding.UTF8.GetBytes)]);
         _source.Lists = rules.Indicators;
         _index = new(_rules.Rules, rules.IsTyped, IsSkipped);
@@ -123,7 +122,6 @@ public sealed class EventMatcher
 
     private void Find(ReadOnlySpan<byte> payload, RuleIndex among, BatchMatches found, bool isValidated = false)
     {
-        ArgumentNullException.ThrowIfNull(found);
         found.Clear();
         if (!BatchReader.TryOpenStart(payload, out var batch)) return;
         found.IsReadable = true;

@@ -9,11 +9,8 @@ public sealed class PossibleEvents
     private readonly bool _isHeaderKnown;
 
     /// <summary>Creates it for all events of a probe.</summary>
-    public PossibleEvents(Probe probe)
-    {
-        ArgumentNullException.ThrowIfNull(probe);
+    public PossibleEvents(Probe probe) =>
         _events = [.. probe.Events.Select((one, number) => (number, one.Condition.OfHeader(), one.Condition.BeyondHeader()))];
-    }
 
     private PossibleEvents((int, Condition, Condition?)[] events) => (_events, _isHeaderKnown) = (events, true);
 

@@ -38,7 +38,6 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     /// <param name="show">Returns the event as an alert may show it; called only if it is needed. The table copies what it keeps.</param>
     public void Take(int number, in EventView view, long now, Func<EncodedEvent> show)
     {
-        ArgumentNullException.ThrowIfNull(show);
         var length = KeyReader.Read(view, probe.Key.AsSpan(), _name);
         if (length < 0) return;
         _now = Math.Max(_now, now);

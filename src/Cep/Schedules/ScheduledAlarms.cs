@@ -57,8 +57,6 @@ public sealed class ScheduledAlarms
     /// <param name="channels">The channels of the domain.</param>
     public IReadOnlyList<ScheduledAlarm> Take(ScheduledSearch search, ScheduledResult result, long time, ImmutableArray<string> channels)
     {
-        ArgumentNullException.ThrowIfNull(search);
-        ArgumentNullException.ThrowIfNull(result);
         var run = new Run(search, time, channels);
         var raised = new List<ScheduledAlarm>();
         var returned = new HashSet<AlarmId>();

@@ -10,7 +10,6 @@ public static class ScheduledFilter
     /// <param name="now">What relative times refer to. Without it, a filter that has one selects all events.</param>
     public static RuleDefinition AsRule(RuleDefinition rule, DateTimeOffset? now)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         var moment = now is { } time ? SearchMoment.At(time).Now : null;
         return rule with
         {

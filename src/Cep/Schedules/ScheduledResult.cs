@@ -74,7 +74,6 @@ public sealed record ScheduledResult
     /// <exception cref="FormatException">The bytes are no result of that rule.</exception>
     public static ScheduledResult Read(ReadOnlySpan<byte> bytes, RuleDefinition rule)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         var reader = new BinaryFormReader(bytes);
         var kind = (Kind)reader.ReadByte();
         if (kind == Kind.Failure) return Failed(ReadFailure(ref reader), reader.ReadText());

@@ -67,8 +67,6 @@ public sealed class ScheduledSearch : ICompiledSearch
     /// <param name="pace">Is called often, with the bytes in use. It may block, or throw to end the run.</param>
     public ScheduledResult Run(RunInputs inputs, EventScan scan, Action<long> pace)
     {
-        ArgumentNullException.ThrowIfNull(inputs);
-        ArgumentNullException.ThrowIfNull(scan);
         // Tracing needs each event, whereas a plain count takes thousands at once. Most runs have no rows, and so need no trace.
         var plain = RunOnce(inputs, scan, pace, tracesAfter: null);
         if (plain.Rows.IsEmpty) return plain.Table?.Revision == inputs.TableRevision ? plain with { Table = null } : plain;
@@ -81,7 +79,6 @@ public sealed class ScheduledSearch : ICompiledSearch
     /// <param name="next">The replacement for one of them.</param>
     public IReadOnlyList<string> FindLostColumns(ImmutableArray<LookupTable> tables, LookupTable next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         if (tables.FirstOrDefault(table => table.Name == next.Name) is not { } current) return [];
         var text = string.Join(' ', Definition.Key.Prepend(Schedule.Search));
         var lost = current.Columns.Skip(1).Except(next.Columns.Skip(1))

@@ -70,7 +70,6 @@ public static class SearchFailures
     /// <param name="closes">When the alarm closes without a further failure, in nanoseconds since 1970 UTC.</param>
     public static Alarm AlarmFor(string rule, FailedRuns failures, long closes)
     {
-        ArgumentNullException.ThrowIfNull(failures);
         var builtIn = BuiltInRule.SearchFailed;
         var first = Alarm.Of(builtIn, rule, failures.First);
         var definition = new RuleDefinition

@@ -54,7 +54,6 @@ public sealed class EventFilter
     public static bool TryParseLocal(
         string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, PatternBudget budget)
     {
-        ArgumentNullException.ThrowIfNull(budget);
         var isReleased = TryParse(text, out _, out _, Dialect.Typed, budget.Copy());
         return TryParse(text, out filter, out error, isReleased ? Dialect.Typed : Dialect.Decoded, budget);
     }
@@ -121,7 +120,6 @@ public sealed class EventFilter
     /// <summary>Returns whether the condition is true for a valid event; null if the fuel does not suffice to decide that.</summary>
     public bool? Decide(in EventView view, Fuel fuel)
     {
-        ArgumentNullException.ThrowIfNull(fuel);
         fuel.IsExhausted = false;
         var holds = Condition.Holds(view, fuel);
         return fuel.IsExhausted ? null : holds;

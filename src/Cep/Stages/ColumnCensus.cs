@@ -24,7 +24,6 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
     /// <summary>Counts some rows of each shape of a table. Each of its batches must then be given to <see cref="Sample"/>.</summary>
     public void Count(ColumnTable table, IReadOnlyList<RowSet> rows)
     {
-        ArgumentNullException.ThrowIfNull(table);
         _table = table;
         _shapes = [.. table.Shapes.Zip(rows, (shape, selected) => new SampledShape(shape, selected))];
         foreach (var shape in _shapes.Where(shape => shape.IsCounted))

@@ -6,7 +6,6 @@ public static class LookupAdvice
     /// <summary>Returns sentences for the error of invalid stages, without the last period; null if they have no such form.</summary>
     public static string? For(string stages)
     {
-        ArgumentNullException.ThrowIfNull(stages);
         var isForeign = stages.Split('|')
             .Select(stage => stage.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
             .Any(words => words is ["INPUTLOOKUP", ..] || (words is ["LOOKUP", _, _, .. var rest] && rest.Any(IsOutput)));

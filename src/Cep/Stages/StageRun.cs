@@ -89,7 +89,6 @@ public sealed class StageRun
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
     public void Add(ShapeRows shape, RowSet rows)
     {
-        ArgumentNullException.ThrowIfNull(rows);
         if (rows.IsEmpty) return;
         _row.Slots[StageRow.PositionSlot] = _row.Slots[StageRow.IndexSlot] = FieldValue.OfTime(0);
         _columns ??= new(_scope, (GroupedRows)_collector, _row, () => Pass(firstStep: 0));

@@ -67,7 +67,6 @@ public sealed class LookupTable
     /// <summary>Returns why a text cannot name a table; null if it can.</summary>
     public static string? CheckName(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         if (name.Equals(AssetsName, StringComparison.OrdinalIgnoreCase)) return $"lookup already knows '{AssetsName}'; choose another name";
         if (name.Equals(IndicatorList.Any, StringComparison.OrdinalIgnoreCase))
             return $"lookup already knows '{IndicatorList.Any}', which stands for all indicator lists; choose another name";
@@ -91,7 +90,6 @@ public sealed class LookupTable
     /// <exception cref="FormatException">A key is empty or repeated, a name is invalid, or a limit is exceeded.</exception>
     public static LookupTable Create(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows)
     {
-        ArgumentNullException.ThrowIfNull(columns);
         CheckColumnCount(columns.Count);
         var content = new ArrayBufferWriter<byte>();
         content.Write([(byte)columns.Count]);
@@ -113,7 +111,6 @@ public sealed class LookupTable
     /// <exception cref="FormatException">It is no valid table.</exception>
     public static LookupTable Read(string name, byte[] content)
     {
-        ArgumentNullException.ThrowIfNull(content);
         if (CheckName(name) is { } error) throw new FormatException(error);
         if (content.Length > BytesMax) throw new FormatException($"a table can have {BytesMax >> 20} MiB");
         var at = 0;

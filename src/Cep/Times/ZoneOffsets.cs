@@ -44,7 +44,6 @@ public sealed class ZoneOffsets
     /// <summary>Reads the form of <see cref="ToString"/>; null if the text has another.</summary>
     public static ZoneOffsets? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var minutes = new List<long>();
         foreach (var part in text.Split('_'))
         {

@@ -33,7 +33,6 @@ public static class AlarmClient
     /// <summary>Returns the alarms of the domain that are not in the memory yet, and remembers them.</summary>
     public static async Task<AlarmList> GetAlarmsAsync(this VotingClient client, AlarmMemory memory, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(memory);
         var timeout = new QuorumTimeout(client.Options);
         memory.Begin(client.Options);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);

@@ -17,7 +17,6 @@ public sealed class AlarmFilter
     /// </param>
     public AlarmFilter(string about)
     {
-        ArgumentNullException.ThrowIfNull(about);
         _about = about.Trim();
         _network = AssetNetwork.TryParse(_about, out var network) ? network : null;
         var words = _about.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -33,7 +32,6 @@ public sealed class AlarmFilter
     /// <summary>Returns whether an alarm is about it.</summary>
     public bool Holds(AlarmInfo alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         var key = alarm.Key.Select(field => new AlarmKeyField(field.Key, field.Value));
         // A script that closes the alarms of a scanner's address must not get a break-in on that machine.
         var links = _network is null || FollowsAddresses ? alarm.Links : [];
@@ -44,7 +42,6 @@ public sealed class AlarmFilter
     /// <remarks>A name always matches targets.</remarks>
     public bool Holds(Incident incident)
     {
-        ArgumentNullException.ThrowIfNull(incident);
         if (_words.Length > 0 && Array.TrueForAll(_words, word => word.Holds(incident))) return true;
         if (_network is null && incident.Title.Contains(_about, StringComparison.OrdinalIgnoreCase)) return true;
         return incident.Alarms.Any(alarm => Holds(alarm.Rule, alarm.Title, _network is null ? alarm.Fields : alarm.Key, alarm.Links));

@@ -13,7 +13,6 @@ public static class ExceptionKey
     /// </summary>
     public static string? Suggest(AlarmInfo alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         var address = alarm.Key.Select(one => AddressOf(one.Key, one.Value)).FirstOrDefault(one => one is not null);
         return address is { } known && AssetNetwork.TryParse($"{known}/{(known.IsIPv4 ? 24 : 64)}", out var network)
             ? network.ToString()
@@ -26,8 +25,6 @@ public static class ExceptionKey
     /// <param name="error">Gets why that is not possible; else null.</param>
     public static IReadOnlyList<ExceptionField> InNetwork(IReadOnlyList<ExceptionField> key, string text, out string? error)
     {
-        ArgumentNullException.ThrowIfNull(key);
-        ArgumentNullException.ThrowIfNull(text);
         var addresses = key.Index().Select(one => (one.Index, one.Item.Field, Address: AddressOf(one.Item.Field, one.Item.Value)))
             .Where(one => one.Address is not null).ToList();
         if (addresses.Count == 0)

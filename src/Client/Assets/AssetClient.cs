@@ -10,17 +10,13 @@ public static class AssetClient
 {
     /// <summary>Returns the assets; null if none were applied, or the reader is limited to channels.</summary>
     /// <exception cref="AssetsUnavailableException">Fewer than f + 1 cores agree.</exception>
-    public static async Task<Assets?> ReadAsync(VotingClient cores, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(cores);
-        return cores.Options.IsRestricted ? null : Parse(await ReadTextAsync(cores, cancel));
-    }
+    public static async Task<Assets?> ReadAsync(VotingClient cores, CancellationToken cancel) =>
+        cores.Options.IsRestricted ? null : Parse(await ReadTextAsync(cores, cancel));
 
     /// <summary>Returns the text as it was signed.</summary>
     /// <exception cref="AssetsUnavailableException">Fewer than f + 1 cores agree.</exception>
     public static async Task<AssetsResponse> ReadTextAsync(VotingClient cores, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(cores);
         if (cores.Options.IsRestricted) throw new AssetsUnavailableException("A reader who is limited to channels cannot read the assets.");
         if (await cores.QueryAsync(AssetApi.Get, Empty.Value, cancel) is { } response) return response;
         // Cores of release 0.1.0 lack the route.
@@ -32,7 +28,6 @@ public static class AssetClient
     /// <summary>Parses a response; null if no assets were applied.</summary>
     public static Assets? Parse(AssetsResponse response)
     {
-        ArgumentNullException.ThrowIfNull(response);
         return response.Revision == 0 ? null : AssetReader.ParsePacked(response.Text, new())
             ?? throw new AssetsUnavailableException("This version of Massif cannot read the domain's assets.");
     }

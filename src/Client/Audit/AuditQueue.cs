@@ -52,7 +52,6 @@ public sealed class AuditQueue(TimeProvider clock)
     /// <summary>Queues a record, or counts it under a name if the actor has too many waiting. Long values are truncated.</summary>
     public void Add(AuditActor actor, string name, AuditRecord record)
     {
-        ArgumentNullException.ThrowIfNull(record);
         var second = record.Details?.ContainsKey("sql") == true ? "sql" : "stages"; // A third long value could overfill a claim.
         var details = record.Details?.ToDictionary(
             one => one.Key, one => Truncate(one.Value, one.Key == "where" || one.Key == second ? QueryLengthMax : ValueLengthMax));

@@ -11,8 +11,6 @@ public static class RemovedTenants
     public static async Task<IReadOnlyList<(string Name, bool IsHeld)>> FindAsync(
         VotingClient client, DomainDescription domain, IReadOnlyCollection<string> names, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
-        ArgumentNullException.ThrowIfNull(domain);
         var removed = domain.Tenants.Where(tenant => tenant.IsRemoved && names.Contains(tenant.Name)).ToList();
         if (removed.Count == 0) return [];
         var list = await client.QueryAsync(HoldApi.List, Empty.Value, cancel)

@@ -7,11 +7,8 @@ namespace Massif.Client;
 public static class ArchiveCoverages
 {
     /// <summary>Returns an entry for each core that has reported valid settings, or that it has no archive.</summary>
-    public static IReadOnlyList<ArchiveCoverage> Of(DomainStatus status)
-    {
-        ArgumentNullException.ThrowIfNull(status);
-        return [.. status.Replicas.Select(core => Of(core.Id, core.Report)).OfType<ArchiveCoverage>()];
-    }
+    public static IReadOnlyList<ArchiveCoverage> Of(DomainStatus status) =>
+        [.. status.Replicas.Select(core => Of(core.Id, core.Report)).OfType<ArchiveCoverage>()];
 
     private static ArchiveCoverage? Of(string core, ReplicaReport? report)
     {

@@ -8,7 +8,6 @@ public static class ArchiveSizes
     /// <summary>Returns the values that f + 1 cores reach, as a search needs that many. Null if fewer respond.</summary>
     public static async Task<IReadOnlyList<ChannelUsage>?> ReadAsync(VotingClient client, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
         var (timeout, votes) = (new QuorumTimeout(client.Options), client.Options.Votes);
         var lists = await Task.WhenAll(client.Connections.Select(async core =>
         {

@@ -59,8 +59,6 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
     /// <param name="connected">The result of <see cref="ConnectedEdges"/>.</param>
     public static BlockEnforcement? Of(CommandRecord command, IReadOnlySet<string> connected)
     {
-        ArgumentNullException.ThrowIfNull(command);
-        ArgumentNullException.ThrowIfNull(connected);
         return AppliesTo(command)
             ? new([.. command.Edges.Select(place => At(place, connected.Contains(place.Id))).OfType<EdgeEnforcement>()])
             : null;

@@ -21,8 +21,6 @@ public static class DecisionMaker
     public static Task<IReadOnlyList<string>> MakeAsync(
         VotingClient client, DomainDescription domain, string kind, string id, Key key, string text, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
-        ArgumentNullException.ThrowIfNull(domain);
         if (domain.FindTenant(client.Options.Tenant) is not { } tenant)
             return Task.FromResult<IReadOnlyList<string>>([$"The domain has no tenant {client.Options.Tenant}."]);
         if (domain.Approvals.Missing(kind, domain.AllOperators().Where(one => one.Id == id)) is { } rule)
@@ -45,7 +43,6 @@ public static class DecisionMaker
     public static Task<IReadOnlyList<string>> ReplaceRulesAsync(
         VotingClient client, DomainDescription domain, string id, Key key, (string Before, string After) rules, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (!domain.Has(Feature.Receipts))
             return new Level1Submission(client, domain, DecisionKind.Rules, id, key, rules.After).RunAsync(rules.Before, cancel);
         var text = new RulesDecision(rules.After, RulesDecision.HashOf(rules.Before)).ToString();
@@ -62,8 +59,6 @@ public static class DecisionMaker
         VotingClient client, DomainDescription domain, SignedText decision, Func<DomainDescription, SignedText>? signAgain,
         CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
-        ArgumentNullException.ThrowIfNull(decision);
         var (began, wasRejected) = (TimeProvider.System.GetTimestamp(), false);
         var answers = await client.DecideAsync(decision.ToBytes(), cancel);
         while (true)

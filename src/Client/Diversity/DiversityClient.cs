@@ -8,11 +8,8 @@ public static class DiversityClient
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Returns the state; null if fewer than f + 1 cores agree on it.</summary>
-    public static Task<DiversityState?> ReadAsync(VotingClient cores, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(cores);
-        return cores.QueryAsync(DiversityApi.Get, Empty.Value, cancel);
-    }
+    public static Task<DiversityState?> ReadAsync(VotingClient cores, CancellationToken cancel) =>
+        cores.QueryAsync(DiversityApi.Get, Empty.Value, cancel);
 
     /// <summary>Waits for the image of a core whose renewal has been granted. Returns null if the pool has no candidates.</summary>
     /// <param name="cores">The cores.</param>

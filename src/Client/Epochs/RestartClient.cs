@@ -13,7 +13,6 @@ public sealed class RestartClient : IDisposable
     /// <summary>Creates a client. It connects at the first query.</summary>
     public RestartClient(ClientOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         _options = options;
         _replicas = [.. options.Replicas.Select(address => new ReplicaConnection(address, options))];
     }

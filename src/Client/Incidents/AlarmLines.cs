@@ -62,7 +62,6 @@ public sealed record AlarmLines(IReadOnlyList<AlarmLine> Lines, string? Note = n
     /// <summary>Selects the lines of an alarm.</summary>
     public static AlarmLines Of(AlarmDetail detail)
     {
-        ArgumentNullException.ThrowIfNull(detail);
         if (detail is { Alarm: null, Error: AlarmDetail.Absent }) return new([], "The cores no longer retain this alarm or its log lines.");
         if (detail.Alarm is not { } alarm) return new([], $"Its log lines cannot be read: {detail.Error}.", HasFailed: true);
         if (alarm.Edge.Length == 0) return new([], "The cores raised this alarm without log lines.");

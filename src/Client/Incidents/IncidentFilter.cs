@@ -21,23 +21,14 @@ public sealed record IncidentFilter
     public string? Owner { get; init; }
 
     /// <summary>Returns whether a wrong clock has dated an incident. Ordinary differences between clocks are far below an hour.</summary>
-    public static bool IsInFuture(Incident incident, DateTimeOffset now)
-    {
-        ArgumentNullException.ThrowIfNull(incident);
-        return TimeOf(incident.Last) > now.AddHours(1);
-    }
+    public static bool IsInFuture(Incident incident, DateTimeOffset now) => TimeOf(incident.Last) > now.AddHours(1);
 
     /// <summary>Returns what orders a list: the highest risk first, and of equal ones not those that only seem to be the latest.</summary>
-    public static (int, bool) RankOf(Incident incident, DateTimeOffset now)
-    {
-        ArgumentNullException.ThrowIfNull(incident);
-        return (-incident.Risk, IsInFuture(incident, now));
-    }
+    public static (int, bool) RankOf(Incident incident, DateTimeOffset now) => (-incident.Risk, IsInFuture(incident, now));
 
     /// <summary>Returns whether an incident is selected.</summary>
     public bool Holds(IncidentInfo info)
     {
-        ArgumentNullException.ThrowIfNull(info);
         var isOwned = Owner is null || (Owner == Nobody ? info.Assignees.Count == 0 : info.Assignees.Contains(Owner));
         var isInRange = TimeOf(info.Incident.Last) >= Since && TimeOf(info.Incident.First) < Until;
         return isOwned && isInRange && About?.Holds(info.Incident) != false;

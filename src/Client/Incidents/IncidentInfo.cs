@@ -26,8 +26,6 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
     /// <summary>Returns how far the work on an incident is.</summary>
     public static IncidentInfo Of(Incident incident, AlarmWork work, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(incident);
-        ArgumentNullException.ThrowIfNull(work);
         var (state, assignees) = (AlarmState.Closed, (SortedSet<string>?)null); // Most incidents are of nobody.
         foreach (var alarm in incident.Alarms)
         {
@@ -46,8 +44,6 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
     /// </summary>
     public static IReadOnlyList<string> AlarmsFor(AlarmVerb verb, Incident incident, AlarmWork work, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(incident);
-        ArgumentNullException.ThrowIfNull(work);
         string[] all = [.. incident.Alarms.Select(alarm => alarm.Id)];
         string[] some = verb == AlarmVerb.Reopen ? all : [.. all.Where(id => work.StateOf(id, now) != AlarmState.Closed)];
         var isNote = verb == AlarmVerb.Comment && incident.Alarms is [{ Incident: not null }, ..]; // The case keeps it: one decision.

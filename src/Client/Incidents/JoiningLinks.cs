@@ -9,7 +9,6 @@ public static class JoiningLinks
     /// <summary>Returns the links that lead from an alarm to an entity that only other alarms of its incident name.</summary>
     public static IReadOnlyList<EntityLink> Of(Incident incident)
     {
-        ArgumentNullException.ThrowIfNull(incident);
         var named = KeysOf(incident.Alarms.SelectMany(alarm => alarm.Fields).Distinct());
         var alarms = incident.Alarms.Where(alarm => alarm.Links.Count > 0).Select(alarm => alarm with { Links = Of(alarm, named) });
         return (incident with { Alarms = [.. alarms] }).Links();

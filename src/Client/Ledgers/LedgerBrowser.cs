@@ -23,7 +23,6 @@ public static class LedgerBrowser
     public static async Task<LedgerPage> ReadNewestAsync(
         LedgerReader reader, long before, int count, Func<Leaf, bool> filter, Func<Leaf, bool> withBody, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var (entries, end) = (new List<LedgerEntry>(), Math.Clamp(before, 0, reader.Tree.Head.Size));
         for (var read = 0; read < BundlesPerPage && end > 0 && entries.Count < count; read++)
         {
@@ -53,8 +52,6 @@ public static class LedgerBrowser
     public static async Task<Proof> ProveAsync(
         Checkpoint checkpoint, LedgerReader reader, long index, IReadOnlySet<long>? erased, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(checkpoint);
-        ArgumentNullException.ThrowIfNull(reader);
         if (index < 0 || index >= checkpoint.Head.Size)
             throw new LedgerGapException(FormattableString.Invariant($"the ledger has the entries 0 to {checkpoint.Head.Size - 1}"));
         var (_, leaf, found) = await reader.ReadAsync(index, cancel);

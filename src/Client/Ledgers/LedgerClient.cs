@@ -135,7 +135,6 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <summary>Returns a reader of the tree that a checkpoint states.</summary>
     public async Task<LedgerReader> OpenAsync(Checkpoint checkpoint, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(checkpoint);
         var sources = new LedgerSources(Cores) { OnFalseData = OnFalseData };
         return new(await sources.OpenAsync(checkpoint.Head, cancel), sources);
     }
@@ -239,7 +238,6 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <param name="cancel">Cancels the requests.</param>
     public async Task<Proof> EndorseAsync(Proof proof, Policy? policy, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(proof);
         var reports = (await GetHoldersAsync(cancel)).Select(holder => holder.Report).OfType<HolderReport>();
         foreach (var (head, cosignatures) in Endorsements.Covering(proof, reports, domain, policy).Take(EndorsedHeadsMax))
         {
@@ -263,7 +261,6 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <summary>Returns the indexes of all entries of an alarm or an event whose bodies are not erased.</summary>
     public async Task<IReadOnlyList<long>> FindEntriesAsync(LedgerReader reader, string id, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var named = (await AskAllAsync(LedgerApi.Entries.PathFor(new(id)), cancel))
             .SelectMany(one => (one.Response.Bytes is { } json ? ApiJson.TryRead<LedgerEntries>(json) : null)?.Indexes ?? []);
         var found = new List<long>();

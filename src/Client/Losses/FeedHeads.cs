@@ -8,7 +8,6 @@ public static class FeedHeads
     /// <summary>Returns the last position of each core that responds in time, except for one.</summary>
     public static async Task<IReadOnlyList<ulong>> ReadAsync(VotingClient client, string except, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
         var timeout = new QuorumTimeout(client.Options with { OnSlow = null });
         var heads = await Task.WhenAll(client.Connections.Select(async core =>
         {

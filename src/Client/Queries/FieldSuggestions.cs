@@ -59,7 +59,6 @@ public static class FieldSuggestions
     /// <summary>Returns the field that a name abbreviates or misspells; null if none is close.</summary>
     public static EventField? Closest(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         if (Synonym(name) is { } field) return field;
         var typed = Normalize(name);
         // Almost any short word is one edit away from an abbreviation.

@@ -7,17 +7,13 @@ namespace Massif.Client;
 public static class RuleClient
 {
     /// <summary>Returns the current rule file, which is empty while the cores use their own; null if it is unknown.</summary>
-    public static async Task<string?> GetRuleFileAsync(this VotingClient client, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(client);
-        return await client.GetRulesAsync(cancel) is { } decided ? await client.GetRuleFileAsync(decided, cancel) : null;
-    }
+    public static async Task<string?> GetRuleFileAsync(this VotingClient client, CancellationToken cancel) =>
+        await client.GetRulesAsync(cancel) is { } decided ? await client.GetRuleFileAsync(decided, cancel) : null;
 
     /// <summary>Returns the file that a decided text stands for; null if no core has one of its parts.</summary>
     /// <remarks>The text names the hash of each part, so one core's response is enough. All cores share the work.</remarks>
     public static async Task<string?> GetRuleFileAsync(this VotingClient client, string decided, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
         if (RulePartList.HashesIn(decided) is not [_, ..] hashes) return PackedText.Unpack(decided, out _) ?? decided;
         var texts = new string?[hashes.Length];
         var cores = client.Connections;

@@ -30,7 +30,6 @@ public static class ScanClient
     /// <exception cref="ScansUnavailableException">The reader is restricted, the domain is at level 1, or too few cores agree.</exception>
     public static async Task<ScanInventory> ReadAsync(VotingClient cores, ScanInventory? known, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(cores);
         if (cores.Options.IsRestricted) throw new ScansUnavailableException("A reader who is limited to channels cannot read scans.");
         for (var attempt = 0; attempt < Attempts; attempt++)
         {

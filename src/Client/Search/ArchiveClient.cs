@@ -40,7 +40,6 @@ public sealed class ArchiveClient(VotingClient client)
     /// <remarks>The claim of any one core counts, so a faulty one can cause this warning but cannot suppress it.</remarks>
     public async Task<SingleCoreEvents?> FindSingleCoreEventsAsync(SearchAnswer answer, DateTimeOffset? since, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var scope = answer.Scope;
         var last = Math.Min(scope.Last, answer.Ranges.Select(range => range.SingleCoreUntil).DefaultIfEmpty().Max());
         if (answer.Json is null || last < Math.Max(1, scope.Channels.Values.Append(scope.First).Min())) return null;
@@ -61,7 +60,6 @@ public sealed record SingleCoreEvents(DateTimeOffset? Until)
     /// <param name="format">Formats a time.</param>
     public string Sentence(Func<DateTimeOffset, string> format)
     {
-        ArgumentNullException.ThrowIfNull(format);
         return $"Only one core vouches for {(Until is { } time ? $"the events up to {format(time)}" : "the oldest events")}: "
             + "the other cores copied them from it.";
     }

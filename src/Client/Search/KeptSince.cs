@@ -41,7 +41,6 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     /// <param name="format">Writes a time.</param>
     public string Sentence(Func<DateTimeOffset, string> format)
     {
-        ArgumentNullException.ThrowIfNull(format);
         if (IsWrittenOff)
         {
             var channel = Channel is null ? "" : $" in channel {Channel}";

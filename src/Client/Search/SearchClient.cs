@@ -17,7 +17,6 @@ public static class SearchClient
     /// <summary>Searches in the events that the replicas keep.</summary>
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(request);
         if (Subsearches.In(request.Where) is [_, ..] subsearches)
         {
             var run = new SubsearchRun(request, one => client.SearchAsync(one, cancel), inner => client.FindLimitsAsync(inner, cancel));
@@ -52,7 +51,6 @@ public static class SearchClient
     public static async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(
         this VotingClient client, SearchAnswer answer, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var kept = await client.FindLimitsAsync(answer, cancel);
         if (!kept.Exists(one => one.Have + one.Silent == 0)) return await client.AddWriteOffsAsync(answer, kept, cancel);
         var gaps = (await client.GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Archive?.Gaps ?? []).ToList();

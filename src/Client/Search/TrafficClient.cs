@@ -56,7 +56,6 @@ public static class TrafficClient
     public static async Task<ObservedTraffic> ReadAsync(
         Func<SearchRequest, CancellationToken, Task<SearchAnswer>> search, TrafficQuery query, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(query);
         var (own, warnings) = (query.MergesPublic ? OwnNetworks(query.Own) : null, new List<string>());
         var hours = query.Hours is null ? null : HoursFilter(query.Hours);
         var connections = And(And(Connections, query.FlowsWhere), own is null ? null : $"destination.ip in {own}");

@@ -55,7 +55,6 @@ public sealed class DomainFeatures(IReadOnlyList<FeatureResponse> responses, int
     /// <summary>Returns the nodes whose support for a level is unconfirmed. A core answers for itself; others need f + 1 cores.</summary>
     public IReadOnlyList<UnconfirmedNode> Unconfirmed(DomainDescription domain, int level)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var peers = Valid.SelectMany(features => features.Peers.DistinctBy(peer => peer.Id)).ToLookup(peer => peer.Id);
         var unconfirmed = new List<UnconfirmedNode>();
         foreach (var node in domain.Members)

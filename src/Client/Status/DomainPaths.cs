@@ -34,7 +34,6 @@ public sealed class DomainPaths
     /// <param name="oneCorrect">f + 1.</param>
     public DomainPaths(IReadOnlyList<PathsResponse> responses, int oneCorrect)
     {
-        ArgumentNullException.ThrowIfNull(responses);
         var current = responses.Where(response => Feature.AdaptivePaths.IsAt(response.FeatureLevel)).ToList();
         Answered = current.Count >= oneCorrect;
         NeedsUpgrade = !Answered && responses.Count - current.Count >= oneCorrect;

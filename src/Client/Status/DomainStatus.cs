@@ -99,7 +99,6 @@ public sealed record DomainStatus(
     /// <summary>Returns the status with lost history as its error, unless it has a more urgent one.</summary>
     public DomainStatus With(DomainLosses losses)
     {
-        ArgumentNullException.ThrowIfNull(losses);
         var error = losses.Describe();
         var isDamaged = Replicas.Count(core => core.Report?.Archive?.Cold?.Damaged > 0) > Faults;
         if (!losses.IsKnown && isDamaged) error ??= "history is lost: cold objects are missing or altered";

@@ -11,7 +11,6 @@ public static class TenantReads
     /// <summary>Returns views of a client for all tenants that its key may read, the default one first.</summary>
     public static IReadOnlyList<VotingClient> InAllTenants(this VotingClient client)
     {
-        ArgumentNullException.ThrowIfNull(client);
         return client.Options is { Tenant: DomainTenant.DefaultName, IsRestricted: false, Follower.Current: { Tenants.Count: > 0 } domain }
             ? [.. domain.PresentTenants().Select(tenant => client.In(tenant.Name))]
             : [client];
@@ -21,7 +20,6 @@ public static class TenantReads
     public static async Task<T[]> ReadEachAsync<T>(
         this IReadOnlyList<VotingClient> clients, Func<VotingClient, Task<T>> read, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(clients);
         var results = new T[clients.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxAtOnce, CancellationToken = cancel };
         await Parallel.ForAsync(0, results.Length, options, async (i, _) => results[i] = await read(clients[i]));

@@ -122,7 +122,6 @@ public sealed partial record AlarmAction(AlarmVerb Verb)
     /// <param name="errors">Gets the mistakes.</param>
     public static AlarmAction? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse("alarms", text, errors) is not { } root) return null;
         var verb = root.Enum<AlarmVerb>("do");

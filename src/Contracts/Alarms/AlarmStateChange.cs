@@ -9,7 +9,6 @@ public readonly record struct AlarmStateChange(string Alarm, bool IsClosed, Date
     /// <summary>Returns the state changes in a history entry.</summary>
     public static IEnumerable<AlarmStateChange> In(PastDecision decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         return from change in ChangesIn(decision)
                where change.Code is "alarm.closed" or "alarm.acknowledged" or "alarm.reopened" or "alarm.snoozed"
                let isClosed = change.Code == "alarm.closed"
@@ -17,11 +16,8 @@ public readonly record struct AlarmStateChange(string Alarm, bool IsClosed, Date
     }
 
     /// <summary>Returns the IDs of the alarms that a history entry acknowledges.</summary>
-    public static IEnumerable<string> AcknowledgedIn(PastDecision decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        return ChangesIn(decision).Where(change => change.Code == "alarm.acknowledged").Select(change => change["alarm"] ?? "");
-    }
+    public static IEnumerable<string> AcknowledgedIn(PastDecision decision) =>
+        ChangesIn(decision).Where(change => change.Code == "alarm.acknowledged").Select(change => change["alarm"] ?? "");
 
     private static IEnumerable<Change> ChangesIn(PastDecision decision) =>
         decision.Details ?? decision.Changes.Select(Level1AlarmLines.Read).OfType<Change>();

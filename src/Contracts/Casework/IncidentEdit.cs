@@ -25,7 +25,6 @@ public sealed record IncidentEdit(
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static IncidentEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<IncidentEdit>(text, errors);
         // A time without an offset would be read in each core's own zone.
         var error = edit?.Check() ?? (edit is null || !edit.HasExplicitTimes(text) ? Malformed : null);

@@ -23,7 +23,6 @@ public static class AccountName
     /// <summary>Reads a list of names.</summary>
     public static IReadOnlyList<string> ReadList(YamlMap map, string key, int min)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var names = new List<string>();
         foreach (var item in map.List(key, min, CommandRequest.TargetsMax))
         {

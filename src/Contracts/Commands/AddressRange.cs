@@ -60,7 +60,6 @@ public readonly partial record struct AddressRange
     /// <summary>Returns the range of a single address.</summary>
     public static AddressRange Of(IPAddress address)
     {
-        ArgumentNullException.ThrowIfNull(address);
         if (address.IsIPv4MappedToIPv6) address = address.MapToIPv4();
         return address.AddressFamily == AddressFamily.InterNetworkV6
             ? new(ToNumber(address), 128, true)
@@ -70,7 +69,6 @@ public readonly partial record struct AddressRange
     /// <summary>Reads an address or a network. If it is none, returns null and says why.</summary>
     public static AddressRange? Parse(string text, out string error)
     {
-        ArgumentNullException.ThrowIfNull(text);
         error = "";
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         var written = slash < 0 ? text : text[..slash];

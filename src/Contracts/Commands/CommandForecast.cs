@@ -13,11 +13,8 @@ public static class CommandForecast
     private const int EdgesShown = 5;
 
     /// <summary>Returns why nothing that somebody has allowed can be blocked, and how that can be changed.</summary>
-    public static Change CauseOf(CommandRecord allow)
-    {
-        ArgumentNullException.ThrowIfNull(allow);
-        return Change.Of("cause.allowed_by", ("by", allow.By), ("address", allow.Target), ("until", allow.Until), ("command", allow.Id));
-    }
+    public static Change CauseOf(CommandRecord allow) =>
+        Change.Of("cause.allowed_by", ("by", allow.By), ("address", allow.Target), ("until", allow.Until), ("command", allow.Id));
 
     /// <summary>Returns where a block would not take effect and which blocks it would make shorter, or which ones an allow lifts.</summary>
     /// <param name="request">What somebody wants to order.</param>
@@ -25,7 +22,6 @@ public static class CommandForecast
     /// <param name="now">The time.</param>
     public static IReadOnlyList<CommandNote> Of(CommandRequest request, IEnumerable<CommandRecord> commands, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(request);
         if (request.Verb is not (CommandVerb.Deny or CommandVerb.Allow)) return [];
         var inForce = commands.Where(one => one.Action is CommandVerb.Deny or CommandVerb.Allow)
             .Select(one => (Command: one, Where: WhereOf(one, request))).Where(one => one.Where.Length > 0).ToList();

@@ -47,7 +47,6 @@ public static class CommandLimits
     /// <summary>Returns <see cref="RefusalOf"/> as a code.</summary>
     public static Change? CauseOf(AddressRange range, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (IsLarge(range)) return Change.Of("cause.too_large", ("address", range));
         foreach (var (special, kind) in Special)
             if (range.Hits(special)) return Change.Of("cause.special_address", ("address", range), ("kind", kind));

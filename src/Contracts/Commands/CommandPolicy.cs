@@ -46,7 +46,6 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     /// <summary>Returns whether a request waits until somebody else approves it.</summary>
     public bool NeedsSecondPerson(CommandRequest request)
     {
-        ArgumentNullException.ThrowIfNull(request);
         return SecondPerson.Any(one => one switch
         {
             CommandClass.Network => request.Addresses.Any(range => !range.IsSingle)

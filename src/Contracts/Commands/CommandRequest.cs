@@ -124,7 +124,6 @@ public sealed partial record CommandRequest(CommandVerb Verb)
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     public static CommandRequest? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse("commands", text, errors) is not { } root) return null;
         var request = new CommandRequest(root.Enum<CommandVerb>("do"));
@@ -218,7 +217,6 @@ public sealed partial record CommandRequest(CommandVerb Verb)
     /// <summary>Reads a list of addresses and networks. Each mistake is reported with its reason.</summary>
     public static IReadOnlyList<AddressRange> ReadRanges(YamlMap root, string key, int min)
     {
-        ArgumentNullException.ThrowIfNull(root);
         var ranges = new List<AddressRange>();
         foreach (var item in root.List(key, min, TargetsMax))
         {
@@ -233,7 +231,6 @@ public sealed partial record CommandRequest(CommandVerb Verb)
     /// <summary>Reads a list of flows.</summary>
     public static IReadOnlyList<Flow> ReadFlows(YamlMap root, string key, int min)
     {
-        ArgumentNullException.ThrowIfNull(root);
         var flows = new List<Flow>();
         foreach (var item in root.List(key, min, TargetsMax))
         {

@@ -33,18 +33,10 @@ public sealed record Flow(AddressRange From, AddressRange To, PortRange Ports)
         new(AddressRange.All(server.IsIPv6), server, new(protocol, port, port));
 
     /// <summary>Returns whether this flow includes all of another.</summary>
-    public bool Contains(Flow other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return From.Contains(other.From) && To.Contains(other.To) && Ports.Contains(other.Ports);
-    }
+    public bool Contains(Flow other) => From.Contains(other.From) && To.Contains(other.To) && Ports.Contains(other.Ports);
 
     /// <summary>Returns whether the flows have a connection in common.</summary>
-    public bool Overlaps(Flow other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return From.Overlaps(other.From) && To.Overlaps(other.To) && Ports.Overlaps(other.Ports);
-    }
+    public bool Overlaps(Flow other) => From.Overlaps(other.From) && To.Overlaps(other.To) && Ports.Overlaps(other.Ports);
 
     /// <summary>Returns whether either end includes an address of a range.</summary>
     public bool Hits(AddressRange range) => From.Hits(range) || To.Hits(range);

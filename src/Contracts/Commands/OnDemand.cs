@@ -43,7 +43,6 @@ public static partial class OnDemand
     /// <summary>Returns what any command does, as in "deny 192.0.2.7" or "detail debug on web1".</summary>
     public static string Describe(EdgeCommand command)
     {
-        ArgumentNullException.ThrowIfNull(command);
         if (Restrictions.Includes(command)) return $"{YamlMap.Word(command.Kind)} {Restrictions.SubjectOf(command)}";
         var target = Includes(command) ? Describe(NameOf(command), IsForAgents(command) ? command.Value : null) : command.Target;
         return $"{YamlMap.Word(command.Kind)} {target}";

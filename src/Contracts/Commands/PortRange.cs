@@ -41,21 +41,14 @@ public sealed record PortRange(string Protocol, int First, int Last)
     }
 
     /// <summary>Returns whether this range includes all of another.</summary>
-    public bool Contains(PortRange other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return this == Any || (Protocol == other.Protocol && First <= other.First && other.Last <= Last);
-    }
+    public bool Contains(PortRange other) => this == Any || (Protocol == other.Protocol && First <= other.First && other.Last <= Last);
 
     /// <summary>Returns whether this range includes a port of a protocol, whose name is in lower case.</summary>
     public bool Contains(string protocol, int port) => Contains(protocol is Tcp or Udp ? new(protocol, port, port) : Other);
 
     /// <summary>Returns whether the ranges have a port in common.</summary>
-    public bool Overlaps(PortRange other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return this == Any || other == Any || (Protocol == other.Protocol && First <= other.Last && other.First <= Last);
-    }
+    public bool Overlaps(PortRange other) =>
+        this == Any || other == Any || (Protocol == other.Protocol && First <= other.Last && other.First <= Last);
 
     /// <summary>Returns the canonical text.</summary>
     public override string ToString() => (First, Last) == (0, Max) ? Protocol

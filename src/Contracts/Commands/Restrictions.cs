@@ -36,8 +36,6 @@ public static class Restrictions
     /// <remarks>A node's address is a valid end. Edges exempt the ports of nodes from wider flows.</remarks>
     public static Change? CauseOf(Flow flow, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(flow);
-        ArgumentNullException.ThrowIfNull(domain);
         if (CommandLimits.IsLarge(flow.From) && CommandLimits.IsLarge(flow.To)) return Change.Of("cause.flow_too_large", ("flow", flow));
         if (IsVoid(flow)) return Change.Of("cause.flow_special", ("flow", flow));
         foreach (var node in domain.KnownMembers())
@@ -54,7 +52,6 @@ public static class Restrictions
     /// <summary>Returns why the cores reject a restrict or suspend command; null if they accept it, and for other commands.</summary>
     public static Change? CauseOf(CommandVerb verb, string target, DomainDescription domain, CommandPolicy policy)
     {
-        ArgumentNullException.ThrowIfNull(policy);
         return verb switch
         {
             CommandVerb.Restrict when Flow.TryParse(target, out var flow) => CauseOf(flow, domain) ?? policy.Never.Where(flow.Hits)

@@ -12,7 +12,6 @@ public sealed record DiversityDecision(long Replaces, ImagePool Pool, IReadOnlyL
     /// <summary>Parses the text of a decision. Returns null if it has errors.</summary>
     public static DiversityDecision? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var decision = DecisionJson.TryRead<DiversityDecision>(text, errors);
         if ((decision is null ? "the text is not an image pool" : decision.Pool.Check()) is not { } error) return decision;
         errors.Add(DecisionKind.Diversity, 0, "", error);
@@ -22,7 +21,6 @@ public sealed record DiversityDecision(long Replaces, ImagePool Pool, IReadOnlyL
     /// <summary>Returns what the cores run once it is applied.</summary>
     public IReadOnlyList<CoreImage> RunningAfter(DiversityState state, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         return Pool.Images.Count == 0
             ? []
             : [.. domain.Replicas.SelectMany(core => Running.Concat(state.Running).Where(one => one.Core == core.Id).Take(1))];
@@ -31,7 +29,6 @@ public sealed record DiversityDecision(long Replaces, ImagePool Pool, IReadOnlyL
     /// <summary>Returns why it does not fit the domain, or null.</summary>
     public string? Check(DiversityState state, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (!Running.All(one => ImagePool.IsName(one.Core) && ImagePool.IsName(one.Image))) return $"a name must be {ImagePool.NameForm}";
         if (Running.FirstOrDefault(one => domain.Find(one.Core)?.Role != NodeRole.Core) is { } stranger)
             return $"{stranger.Core} is not a core; write CORE=REPORT with one of {string.Join(", ", domain.Replicas)}";

@@ -15,11 +15,7 @@ public sealed record ErasedRecord(long Entry, long Second)
     internal bool IsValid => Entry >= 0 && Second is >= 0 and < long.MaxValue / Nanoseconds;
 
     /// <summary>Returns whether a legal hold covers it.</summary>
-    public bool IsHeldBy(LegalHold hold)
-    {
-        ArgumentNullException.ThrowIfNull(hold);
-        return hold.Covers(null, Second * Nanoseconds, ((Second + 1) * Nanoseconds) - 1);
-    }
+    public bool IsHeldBy(LegalHold hold) => hold.Covers(null, Second * Nanoseconds, ((Second + 1) * Nanoseconds) - 1);
 }
 
 /// <summary>What has an erased value without listing an erased event. Only the signer knows that value.</summary>

@@ -58,8 +58,6 @@ public sealed record ErasuresResponse(
     /// <summary>Returns the stage of an erasure on one core.</summary>
     public ErasureStage StageOn(CoreErasure core, ErasureRecord erasure)
     {
-        ArgumentNullException.ThrowIfNull(core);
-        ArgumentNullException.ThrowIfNull(erasure);
         if (erasure.Pending > 0) return ErasureStage.Verifying;
         if (erasure.Refused > 0 && erasure.Refused == erasure.Events) return ErasureStage.Refused;
         if (erasure.Redacted <= Math.Max(Done, core.Deleted)) return ErasureStage.Done;

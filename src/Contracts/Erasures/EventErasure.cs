@@ -83,7 +83,6 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     /// <summary>The same, for a domain that may lack <see cref="Feature.ErasedNames"/>.</summary>
     public static EventErasure? Parse(string text, ConfigErrors errors, bool allowsQuotes)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var written = allowsQuotes ? DecisionJson.TryRead<WithQuotes>(text, errors) : DecisionJson.TryRead<Written>(text, errors);
         var error = written is null ? "expected a JSON object with reason and batches" : FindError(written);
         var batches = error is null ? written!.Batches.Select(ErasedEvents.Parse).OfType<ErasedEvents>().ToList() : [];
@@ -107,7 +106,6 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
     /// <summary>Divides any number of batches among as few decisions as their limits allow.</summary>
     public static IReadOnlyList<EventErasure> Split(string reason, IEnumerable<ErasedEvents> batches, ErasedQuotes? quotes = null)
     {
-        ArgumentNullException.ThrowIfNull(batches);
         var (parts, length) = (new List<List<ErasedEvents>>(), 0);
         foreach (var batch in batches)
         {

@@ -21,7 +21,6 @@ public sealed class AddressLimit(IReadOnlyList<IPNetwork> allowed)
     /// <param name="attached">The networks of the gateway's interfaces, which are internal even if their addresses are global.</param>
     public bool Allows(IPAddress address, IReadOnlyList<IPNetwork>? attached = null)
     {
-        ArgumentNullException.ThrowIfNull(address);
         var plain = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
         var isPublic = plain.AddressFamily == GlobalV6.BaseAddress.AddressFamily
             ? GlobalV6.Contains(plain) && !IsIn(InternalV6)

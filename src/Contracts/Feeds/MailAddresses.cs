@@ -14,7 +14,6 @@ public static partial class MailAddresses
     /// <summary>Returns the addresses in a list; null if it is invalid.</summary>
     public static string[]? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var addresses = text.Split([',', ';', ' '], StringSplitOptions.RemoveEmptyEntries);
         return addresses.Length is > 0 and <= 100 && addresses.All(IsValid) ? addresses : null;
     }

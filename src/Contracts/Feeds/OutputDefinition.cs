@@ -125,7 +125,6 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     /// <summary>Returns the keys whose values are others in another definition.</summary>
     public IEnumerable<string> KeysThatDiffer(OutputDefinition other)
     {
-        ArgumentNullException.ThrowIfNull(other);
         return Map.Entries.Concat(other.Map.Entries).Select(one => one.Key).Distinct()
             .Where(key => TextOf(Map.Entries.GetValueOrDefault(key)) != TextOf(other.Map.Entries.GetValueOrDefault(key)));
     }
@@ -184,7 +183,6 @@ public sealed class OutputList
     /// <param name="level">The feature level, which decides which keys are known.</param>
     public static OutputList? Parse(string file, string text, ConfigErrors errors, int level = FeatureLevels.Newest)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         var outputs = new List<OutputDefinition>();
@@ -211,18 +209,14 @@ public sealed class OutputList
         $"replaces: \"{Hash}\"\noutputs:\n{string.Concat(outputs.Select(output => $"  - {output}\n"))}";
 
     /// <summary>Returns whether the next list only pauses outputs, lets them go on, or sends refused records again.</summary>
-    public bool IsSteeredTo(OutputList next)
-    {
-        ArgumentNullException.ThrowIfNull(next);
-        return Outputs.Count == next.Outputs.Count && Outputs.Zip(next.Outputs).All(pair => pair.Second.IsSteeredFrom(pair.First));
-    }
+    public bool IsSteeredTo(OutputList next) =>
+        Outputs.Count == next.Outputs.Count && Outputs.Zip(next.Outputs).All(pair => pair.Second.IsSteeredFrom(pair.First));
 
     /// <summary>Describes the change to the next list.</summary>
     /// <param name="next">That list.</param>
     /// <param name="level">The feature level. Levels 1 and 2 can cut a long condition inside a surrogate pair.</param>
     public IReadOnlyList<Change> ChangesTo(OutputList next, int level = FeatureLevels.Newest)
     {
-        ArgumentNullException.ThrowIfNull(next);
         var before = Outputs.ToDictionary(output => output.Name);
         var after = next.Outputs.Select(output => output.Name).ToHashSet();
         return

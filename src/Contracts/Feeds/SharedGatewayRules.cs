@@ -21,18 +21,11 @@ public static class SharedGatewayRules
     ];
 
     /// <summary>Returns whether the rules apply to a tenant's outputs on a gateway.</summary>
-    public static bool Apply(DomainTenant tenant, DomainNode gateway)
-    {
-        ArgumentNullException.ThrowIfNull(tenant);
-        ArgumentNullException.ThrowIfNull(gateway);
-        return !tenant.IsDefault && gateway.Tenant != tenant.Name;
-    }
+    public static bool Apply(DomainTenant tenant, DomainNode gateway) => !tenant.IsDefault && gateway.Tenant != tenant.Name;
 
     /// <summary>Returns why an output is not allowed there; null if it is.</summary>
     public static string? ErrorIn(OutputDefinition output, DomainTenant tenant, int featureLevel)
     {
-        ArgumentNullException.ThrowIfNull(output);
-        ArgumentNullException.ThrowIfNull(tenant);
         var kind = TextOf(output.To, "kind");
         var isAllowed = Kinds.Contains(kind) && (Feature.PagingOutputs.IsAt(featureLevel) || !PagingKinds.Contains(kind));
         if (!isAllowed) return $"{kind} needs a gateway that belongs to {tenant.Name}";

@@ -34,7 +34,6 @@ public sealed record AgentToken(
     /// <summary>Reads a token; null if it is mistyped or incomplete.</summary>
     public static AgentToken? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (!text.StartsWith(Prefix, StringComparison.Ordinal) || !Base64Url.IsValid(text.AsSpan(Prefix.Length))) return null;
         var bytes = Base64Url.DecodeFromChars(text.AsSpan(Prefix.Length));
         if (bytes.Length < (2 * HashBytes) + ChecksumBytes || Encode(bytes[..^ChecksumBytes]) != text) return null;

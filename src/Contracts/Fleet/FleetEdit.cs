@@ -18,7 +18,6 @@ public sealed record FleetEdit(
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static FleetEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<FleetEdit>(text, errors) ?? new();
         // A time without an offset would be read in each core's own time zone.
         if (edit.Invite is not null && edit.ToString() != text) edit = new();

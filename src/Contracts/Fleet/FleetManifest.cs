@@ -46,11 +46,7 @@ public sealed record ManifestSignature(string Core, ReadOnlyMemory<byte> Bytes);
 public sealed record FleetCertificate(FleetManifest Manifest, IReadOnlyList<ManifestSignature> Signatures)
 {
     /// <summary>Returns whether f + 1 distinct cores of this epoch have signed it (A2).</summary>
-    public bool IsValidIn(DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return Signers(domain).Count() >= domain.Quorums.OneCorrect;
-    }
+    public bool IsValidIn(DomainDescription domain) => Signers(domain).Count() >= domain.Quorums.OneCorrect;
 
     /// <summary>Returns the valid signatures, at most one for each core.</summary>
     public IEnumerable<ManifestSignature> Signers(DomainDescription domain)

@@ -19,7 +19,6 @@ public sealed record FleetRoster(
     /// <summary>Returns why an agent cannot enroll; null if it can. An edge asks in order to explain, and the cores decide (A4).</summary>
     public string? Check(Enrollment request, string edge, DateTimeOffset now, DomainTenant? owner = null)
     {
-        ArgumentNullException.ThrowIfNull(request);
         var token = Invitations.FirstOrDefault(one => one.Key == request.Invitation);
         if (token is null) return "the token is unknown or was revoked";
         if (!request.IsAuthentic()) return "the request is not signed with the token";
@@ -38,7 +37,6 @@ public sealed record FleetRoster(
     /// <summary>Returns the roster after a request that has passed <see cref="Check"/>.</summary>
     public FleetRoster With(Enrollment request)
     {
-        ArgumentNullException.ThrowIfNull(request);
         var token = Invitations.First(one => one.Key == request.Invitation);
         var agent = new EnrolledAgent(request.Name, token.Edge, token.Group, request.Key) { Tenant = token.Tenant };
         return this with

@@ -12,7 +12,6 @@ public static class ChangeWording
     /// <summary>Returns the line for a change.</summary>
     public static string Of(Change change)
     {
-        ArgumentNullException.ThrowIfNull(change);
         return OfRequests(change) ?? OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? OfRestrictions(change)
             ?? DecisionWording.Of(change) ?? ReleasedWording.Of(change);
     }

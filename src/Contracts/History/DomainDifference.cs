@@ -13,8 +13,6 @@ public static class DomainDifference
     /// <summary>Returns the differences as codes.</summary>
     public static IReadOnlyList<Change> Describe(DomainDescription before, DomainDescription after)
     {
-        ArgumentNullException.ThrowIfNull(before);
-        ArgumentNullException.ThrowIfNull(after);
         var changes = new List<Change>();
         for (var i = 0; i < after.Nodes.Count; i++)
             if (OfNode(i < before.Nodes.Count ? before.Nodes[i] : null, after.Nodes[i]) is { } change) changes.Add(change);
@@ -75,7 +73,6 @@ public static class DomainDifference
     /// <summary>Describes the restart with which an epoch began.</summary>
     public static IReadOnlyList<Change> DescribeRestart(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var replaced = domain.Members.Where(node => node.Since == domain.Epoch).Select(node => Of("node.replaced", node));
         return [Change.Of("domain.restarted"), .. RestartNotes(domain), .. replaced];
     }

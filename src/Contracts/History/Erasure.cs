@@ -36,7 +36,6 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
     /// <summary>The same, for a domain that may lack tenants. The text then cannot name one.</summary>
     public static Erasure? Parse(string text, ConfigErrors errors, bool hasTenants)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Parse("ledger", text, errors) is not { } map) return null;
         var indexes = new List<long>();
         foreach (var item in map.List("erase", 1, IndexesMax))

@@ -16,16 +16,10 @@ public static class LostDecisions
     /// <summary>Returns the notice for an epoch that began with a restart.</summary>
     /// <param name="domain">The description of that epoch.</param>
     /// <param name="newest">The time of the tenant's newest decision; null for none.</param>
-    public static Change Of(DomainDescription domain, DateTimeOffset? newest)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return Change.Of(Code, ("after", StateAttestation.FromNotes(domain.RestartNotes)?.Time ?? newest));
-    }
+    public static Change Of(DomainDescription domain, DateTimeOffset? newest) =>
+        Change.Of(Code, ("after", StateAttestation.FromNotes(domain.RestartNotes)?.Time ?? newest));
 
     /// <summary>Returns what a notice says, without the remedy.</summary>
-    public static string Describe(Change notice)
-    {
-        ArgumentNullException.ThrowIfNull(notice);
-        return $"a restore or recovery has lost any decisions{(notice["after"] is { } time ? $" made after {time}" : "")}";
-    }
+    public static string Describe(Change notice) =>
+        $"a restore or recovery has lost any decisions{(notice["after"] is { } time ? $" made after {time}" : "")}";
 }

@@ -15,7 +15,6 @@ public static class ReleasedWording
     /// <summary>Returns the line for a change. A code that is newer than the release is shown with its arguments.</summary>
     public static string Of(Change change)
     {
-        ArgumentNullException.ThrowIfNull(change);
         return OfDomain(change) ?? OfSettings(change) ?? OfAlarms(change) ?? OfCommands(change) ?? ReleasedCauses.Of(change)
             ?? string.Join(' ', change.Args.Select(one => $"{one.Key}={one.Value}").Prepend(change.Code));
     }

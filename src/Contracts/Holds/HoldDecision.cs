@@ -17,7 +17,6 @@ public sealed record HoldDecision(NewHold? Add = null, string? Lift = null)
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static HoldDecision? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var request = DecisionJson.TryRead<HoldDecision>(text, errors);
         var error = request switch
         {

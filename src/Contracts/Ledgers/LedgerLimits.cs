@@ -26,7 +26,6 @@ public sealed record LedgerLimits(
     /// <summary>Reads the text of a decision. Returns null if it has errors.</summary>
     public static LedgerLimits? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Parse("ledger", text, errors) is not { } root || root.Map("quotas") is not { } map) return null;
         var limits = new LedgerLimits(Read("source"), Read("edge"), Read("records"), Read("alarms"), Read("signer"), Read("audit"));
         map.End();

@@ -12,7 +12,6 @@ public sealed record WriteOffRequest(string Reason, IReadOnlyList<HistoryLoss> L
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static WriteOffRequest? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var request = DecisionJson.TryRead<WriteOffRequest>(text, errors);
         var error = request is null ? "expected a JSON object with reason and losses" : request.FindError();
         if (error is null) return request;

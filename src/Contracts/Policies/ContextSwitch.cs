@@ -16,7 +16,6 @@ public sealed record ContextSwitch(string Context, bool Start, string? Subject =
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static ContextSwitch? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var request = DecisionJson.TryRead<ContextSwitch>(text, errors);
         var error = request is null ? "must be JSON with context, start and optionally subject, seconds and reason" : request.Check();
         if (error is null) return request;

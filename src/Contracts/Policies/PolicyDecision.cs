@@ -11,7 +11,6 @@ public sealed record PolicyDecision(long Replaces, string Text)
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static PolicyDecision? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var decision = DecisionJson.TryRead<PolicyDecision>(text, errors);
         if (decision is null) errors.Add(DecisionKind.Policy, 0, "", "must be JSON with replaces and text");
         return decision;

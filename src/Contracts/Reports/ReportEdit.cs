@@ -17,7 +17,6 @@ public sealed record ReportEdit(ReportDefinition? Set = null, string? Remove = n
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static ReportEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<ReportEdit>(text, errors);
         var error = edit switch
         {

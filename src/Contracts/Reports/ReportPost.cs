@@ -30,11 +30,8 @@ public sealed record ReportPost(string Name, string Id, DateTimeOffset Until, Re
     private const int MaxError = 300;
 
     /// <summary>Creates a post, with the error reduced to what the cores accept.</summary>
-    public static ReportPost Of(DueReport report, ReportOutcome outcome, string? error)
-    {
-        ArgumentNullException.ThrowIfNull(report);
-        return new(report.Definition.Name, report.Id, report.Until, outcome, Printable(error));
-    }
+    public static ReportPost Of(DueReport report, ReportOutcome outcome, string? error) =>
+        new(report.Definition.Name, report.Id, report.Until, outcome, Printable(error));
 
     /// <summary>Reads the body of a post; null if it is invalid.</summary>
     public static ReportPost? Read(string body) =>

@@ -27,7 +27,6 @@ public sealed record RuleFilePart(string Text)
     /// <remarks>It reads lines, not YAML. The cores verify that each cut is between two rules.</remarks>
     public static IReadOnlyList<RuleFilePart> Split(string file)
     {
-        ArgumentNullException.ThrowIfNull(file);
         if (!file.EndsWith('\n')) file += "\n";
         if (FindItemStart(file) is not { } itemStart) return [new(file)];
         var parts = new List<RuleFilePart>();

@@ -19,7 +19,6 @@ public sealed record RulesDecision(string Rules, string? Replaces)
     /// <summary>Reads what <see cref="ToString"/> wrote.</summary>
     public static RulesDecision Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var at = text.Length - Mark.Length - (2 * Digest.Length) - 1;
         return at >= 0 && text.AsSpan(at).StartsWith(Mark, StringComparison.Ordinal)
             ? new(text[..(at + 1)], text[(at + Mark.Length)..^1])

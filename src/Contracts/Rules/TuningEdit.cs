@@ -23,7 +23,6 @@ public sealed record TuningEdit(
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static TuningEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<TuningEdit>(text, errors);
         if ((edit is null ? "is not the JSON of a tuning decision" : edit.Check()) is not { } error) return edit;
         errors.Add(DecisionKind.Tuning, 0, "", error);

@@ -21,7 +21,6 @@ public sealed record TableEdit(string Name, string Replaces, TablePart? Part = n
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static TableEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<TableEdit>(text, errors);
         if (edit is null) errors.Add(DecisionKind.Tables, 0, "", "expected a JSON object with name, replaces and part");
         return edit;
@@ -30,7 +29,6 @@ public sealed record TableEdit(string Name, string Replaces, TablePart? Part = n
     /// <summary>Returns the decisions that give a table a content. They continue an upload of the same content.</summary>
     public static List<TableEdit> Plan(TablesResponse tables, string name, string revision, ReadOnlySpan<byte> content)
     {
-        ArgumentNullException.ThrowIfNull(tables);
         var replaces = tables.Find(name)?.Revision ?? "";
         var sent = tables.Uploads.FirstOrDefault(upload => upload.Name == name && upload.Revision == revision)?.Bytes ?? 0;
         var edits = new List<TableEdit>();

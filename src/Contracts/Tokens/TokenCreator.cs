@@ -24,8 +24,6 @@ public sealed record TokenCreator(TokenKind Kind, string Token, string Creator, 
     /// <summary>Returns the tokens of both kinds.</summary>
     public static HashSet<(TokenKind Kind, string Token)> TokensIn(TokensResponse tokens, FleetState fleet)
     {
-        ArgumentNullException.ThrowIfNull(tokens);
-        ArgumentNullException.ThrowIfNull(fleet);
         return
         [
             .. tokens.Tokens.Select(one => (TokenKind.Query, one.Name)),

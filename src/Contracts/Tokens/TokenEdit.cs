@@ -17,7 +17,6 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
     /// <param name="knowsAlarms">Whether the domain has <see cref="Feature.AlarmTokens"/>.</param>
     public static TokenEdit? Parse(string text, ConfigErrors errors, bool knowsAlarms = true)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(DecisionKind.Tokens, text, errors) is not { } map) return null;
         var revokes = map.Has("revoke");

@@ -9,7 +9,6 @@ public sealed record GroupEdit(string Group, PersonRole? Role = null, IReadOnlyL
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static GroupEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<GroupEdit>(text, errors);
         if (edit is null) errors.Add(DecisionKind.Groups, 0, "", "must be JSON with the keys group, role and channels");
         return edit;
@@ -18,8 +17,6 @@ public sealed record GroupEdit(string Group, PersonRole? Role = null, IReadOnlyL
     /// <summary>Returns why it cannot be applied; null if it can.</summary>
     public string? Check(DomainDescription domain, GroupsResponse current)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(current);
         if (Group is not { Length: > 0 and <= GroupApi.MaxName } || Group.Any(char.IsControl) || Group.Trim(' ') != Group)
             return "a group's name has 1 to 256 characters, without control characters or spaces at its ends";
         var (exists, channels) = (current.Groups.Any(one => one.Name == Group), Channels ?? []);

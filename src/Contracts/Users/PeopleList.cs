@@ -50,7 +50,6 @@ public sealed class PeopleList
     /// <param name="errors">Gets the mistakes.</param>
     public static PeopleList? Parse(string file, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         var people = new List<Person>();
@@ -79,7 +78,6 @@ public sealed class PeopleList
     /// <summary>Returns whether this list has no administrator, and the next one only makes the named user the first.</summary>
     public bool GainsFirstAdministrator(string name, PeopleList next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         var expected = People.Where(person => person.Name != name).Append(new(name, PersonRole.Administrator));
         return !HasAdministrator && next.People.ToHashSet().SetEquals(expected);
     }
@@ -87,7 +85,6 @@ public sealed class PeopleList
     /// <summary>Describes the change to the next list.</summary>
     public IReadOnlyList<Change> ChangesTo(PeopleList next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         var (before, after) = (People.ToDictionary(person => person.Name), next.People.ToDictionary(person => person.Name));
         return
         [
@@ -99,16 +96,12 @@ public sealed class PeopleList
 
     /// <summary>Returns the channels that the next list names and this one does not. The domain must have them.</summary>
     /// <remarks>A channel may have been removed since. Then people who are limited to it must not prevent other changes.</remarks>
-    public IEnumerable<string> NewChannelsIn(PeopleList next)
-    {
-        ArgumentNullException.ThrowIfNull(next);
-        return next.People.SelectMany(person => person.Channels).Except(People.SelectMany(person => person.Channels));
-    }
+    public IEnumerable<string> NewChannelsIn(PeopleList next) =>
+        next.People.SelectMany(person => person.Channels).Except(People.SelectMany(person => person.Channels));
 
     /// <summary>Returns the text of the list that replaces this one, in which a person is new or has other rights.</summary>
     public string With(Person person)
     {
-        ArgumentNullException.ThrowIfNull(person);
         return Find(person.Name) is null
             ? Next(People.Append(person))
             : Next(People.Select(known => known.Name == person.Name ? person : known));

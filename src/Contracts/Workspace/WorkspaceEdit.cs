@@ -24,7 +24,6 @@ public sealed record WorkspaceEdit(WorkspaceItemType Type, string Name, long Rep
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static WorkspaceEdit? Parse(string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<WorkspaceEdit>(text, errors);
         if ((edit is null ? "must be JSON with type, name, replaces and optionally text" : edit.Check()) is not { } error) return edit;
         errors.Add(DecisionKind, 0, "", error);

@@ -46,8 +46,6 @@ public static class ReplacementRule
     public static ReplacementRefusal? Refusal(
         ArchiveCoverage leaving, ArchiveCoverage? successor, IReadOnlyList<ArchiveCoverage> remaining, int faults, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(leaving);
-        ArgumentNullException.ThrowIfNull(remaining);
         if (leaving.Keeps is not { } keeps) return null;
         if (successor is not null && Shortfall(keeps, successor.Keeps) is { } less)
             return new($"the new {leaving.Core} would keep {less}", IsAboutSettings: true);

@@ -23,7 +23,6 @@ public sealed record TenantKeyring(string Path)
     /// <summary>Returns the key in a text; null unless it is the one that the name of its file promises.</summary>
     public static TenantKey? Parse(string file, string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var name = System.IO.Path.GetFileName(file);
         var key = new TenantKey(name.Split('.')[0], text.Trim());
         return key.IsValid() && name.StartsWith($"{key}{Extension}", StringComparison.Ordinal) ? key : null;

@@ -22,18 +22,14 @@ public static class ApprovalSignatures
     /// <summary>Returns the proposal with an administrator's approval, which replaces an earlier one under the same ID.</summary>
     public static SignedText Add(DomainDescription domain, SignedText proposal, string id, Key key)
     {
-        ArgumentNullException.ThrowIfNull(proposal);
         var signature = SignatureAlgorithm.Ed25519.Sign(key, MessageFor(domain, proposal.Epoch, id, proposal.Digest.ToString()));
         var all = proposal.Approvals.Where(one => one.Operator != id).Append(new(id, Convert.ToBase64String(signature)));
         return proposal with { Approvals = [.. all.OrderBy(one => one.Operator, StringComparer.Ordinal)] };
     }
 
     /// <summary>Returns whose signatures an operator's proposal needs; null if that operator cannot propose the kind.</summary>
-    public static ApprovalRule? RuleFor(DomainDescription domain, string kind, string proposer)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return domain.Approvals.For(kind) ?? ConsoleRule(domain, kind, proposer);
-    }
+    public static ApprovalRule? RuleFor(DomainDescription domain, string kind, string proposer) =>
+        domain.Approvals.For(kind) ?? ConsoleRule(domain, kind, proposer);
 
     /// <summary>Checks the approvals of a decision whose own signature is valid, and then the domain's rule.</summary>
     internal static Rejection? Verify(DomainDescription domain, SignedText decision, DomainOperator proposer)

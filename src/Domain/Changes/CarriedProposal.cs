@@ -17,8 +17,6 @@ public static class CarriedProposal
     /// <summary>Returns a proposal in its form for the current epoch. Only a description that can be carried changes.</summary>
     public static SignedText For(DomainDescription present, SignedText proposal)
     {
-        ArgumentNullException.ThrowIfNull(present);
-        ArgumentNullException.ThrowIfNull(proposal);
         if (!IsProposedDescription(proposal) || !present.HasOnlyRenewalsSince(proposal.Epoch) || Next(present, proposal) is not { } next)
             return proposal;
         return proposal with { Epoch = present.Epoch, Text = DomainText.Of(next) + LineOf(proposal) };
@@ -27,7 +25,6 @@ public static class CarriedProposal
     /// <summary>Returns the proposal as it was signed; the decision itself if it was not carried.</summary>
     public static SignedText OriginalOf(SignedText decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         var start = decision.Text.LastIndexOf($"\n{Mark}", StringComparison.Ordinal);
         if (!IsProposedDescription(decision) || start < 0
             || decision.Text[(start + 1 + Mark.Length)..].TrimEnd('\n').Split(' ') is not [var number, var base64]

@@ -49,7 +49,6 @@ public static class Claim
     /// <summary>Signs lines, each of which ends with a line feed.</summary>
     public static SignedText Sign(DomainDescription domain, string claimant, Key key, DateTimeOffset time, string lines)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var claim = new SignedText(Kind, domain.Epoch, claimant, time, lines, default);
         return claim with { Signature = SignatureAlgorithm.Ed25519.Sign(key, MessageOf(claim, domain)) };
     }
@@ -68,8 +67,6 @@ public static class Claim
     /// <summary>Checks the size, the epoch, the claimant and the signature. Returns null if replicas may order the claim.</summary>
     public static Rejection? Verify(SignedText claim, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(claim);
-        ArgumentNullException.ThrowIfNull(domain);
         var bare = new SignedText(claim.Kind, claim.Epoch, claim.Operator, claim.Time, claim.Text, claim.Signature).ToBytes();
         if (bare.Length > BytesMax || !bare.AsSpan().SequenceEqual(claim.ToFile()))
             return new(RejectionCodes.Malformed, "a claim has exactly one signature, and at most 128 KiB");

@@ -43,7 +43,6 @@ public static class DescriptionChain
     /// <summary>Returns the descriptions after <paramref name="known"/> that the pages prove. Each node may contribute one page.</summary>
     public static IReadOnlyList<ChainStep> Follow(DomainDescription known, IReadOnlyCollection<ChainPage> pages)
     {
-        ArgumentNullException.ThrowIfNull(known);
         var steps = new List<ChainStep>();
         for (var present = known; Next(known, present, pages) is { } step; present = step.Domain) steps.Add(step);
         return steps;

@@ -45,7 +45,6 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
     /// <exception cref="IOException">The file cannot be written.</exception>
     public void Store(SignedText description)
     {
-        ArgumentNullException.ThrowIfNull(description);
         if (!Directory.Exists(dataDirectory)) DomainFiles.MakeDirectory(dataDirectory); // A relay has written nothing before.
         Replace(FileOf(description.Epoch + 1), description.ToFile());
         if (description.Epoch % RecentCount != 0) return;
@@ -56,7 +55,6 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
     /// <exception cref="IOException">The file cannot be written.</exception>
     public void StoreCopy(SignedText description)
     {
-        ArgumentNullException.ThrowIfNull(description);
         Directory.CreateDirectory(Path.Combine(dataDirectory, Copies));
         Replace(FileOf(description.Epoch + 1, Copies), description.ToFile());
     }
@@ -88,7 +86,6 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
     /// <summary>Keeps a copy of the installed description if it has approval rules, which then judge its replacement.</summary>
     public void KeepInstalled(DomainDescription installed)
     {
-        ArgumentNullException.ThrowIfNull(installed);
         if (installed.Approvals.Any) AtomicFile.Write(Path.Combine(dataDirectory, InstalledFile), DomainText.Of(installed));
     }
 
@@ -102,7 +99,6 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
     /// <returns>Why the file must not be used; null if it may.</returns>
     public string? CheckApproval(string file, DomainDescription domain, string installed)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (!Directory.Exists(dataDirectory)) return null;
         var kept = Path.Combine(dataDirectory, InstalledFile);
         if (File.Exists(kept) && DomainDescription.Load(kept).Domain?.Epoch > domain.Epoch)

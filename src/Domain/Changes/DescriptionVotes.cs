@@ -33,11 +33,7 @@ public sealed class DescriptionVotes(DomainDescription present)
     }
 
     /// <summary>Returns whether 2f + 1 cores have signed that the present epoch ended with a description, whoever shows it.</summary>
-    public bool HasEnded(SignedText decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        return HasEnded(decision, decision.Digest);
-    }
+    public bool HasEnded(SignedText decision) => HasEnded(decision, decision.Digest);
 
     private bool HasEnded(SignedText decision, in Digest digest)
     {

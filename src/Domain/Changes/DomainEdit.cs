@@ -11,8 +11,6 @@ public static class DomainEdit
     /// <exception cref="ArgumentOutOfRangeException">No group of so many cores is possible.</exception>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainNode> nodes)
     {
-        ArgumentNullException.ThrowIfNull(present);
-        ArgumentNullException.ThrowIfNull(nodes);
         var cores = nodes.Count(node => node.Role == NodeRole.Core);
         var recovering = present.Quorums.Recovering;
         var faults = cores == present.Replicas.Count
@@ -36,7 +34,6 @@ public static class DomainEdit
         DomainDescription present, IReadOnlyList<DomainNode> nodes, Digest state, string by, IReadOnlyList<string>? notes = null,
         IReadOnlyList<DomainOperator>? operators = null)
     {
-        ArgumentNullException.ThrowIfNull(present);
         var staffed = operators is null ? present : Next(present, operators);
         return Next(
             present, nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels, present.Protocol,
@@ -49,8 +46,6 @@ public static class DomainEdit
     /// <summary>The same, with a change to each of its nodes.</summary>
     public static DomainDescription Next(DomainDescription present, DomainDescription wanted, Func<DomainNode, DomainNode> change)
     {
-        ArgumentNullException.ThrowIfNull(present);
-        ArgumentNullException.ThrowIfNull(wanted);
         var nodes = wanted.Nodes.Select(change).Select((node, i) => node with
         {
             Since = i < present.Nodes.Count && NextDomain.IsSame(present.Nodes[i], node)
@@ -65,7 +60,6 @@ public static class DomainEdit
     /// <summary>Returns the next description, which differs only in its feature level, and in a first section archive.</summary>
     public static DomainDescription Upgrade(DomainDescription present, int level, DomainArchive? archive = null)
     {
-        ArgumentNullException.ThrowIfNull(present);
         return Next(
             present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
             present.Protocol, present.Operators, level: level, archive: archive, mayShorten: true);
@@ -105,7 +99,6 @@ public static class DomainEdit
     /// <summary>Returns the next description with other operators: those of the provider, and those of all tenants.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
     {
-        ArgumentNullException.ThrowIfNull(present);
         var ofTenant = operators.ToLookup(one => one.Tenant);
         var tenants = present.Tenants.Select(tenant => tenant with { Operators = [.. ofTenant[tenant.Name]] });
         return Next(
@@ -116,25 +109,18 @@ public static class DomainEdit
     /// <summary>Returns the next description with other channels.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainChannel> channels)
     {
-        ArgumentNullException.ThrowIfNull(present);
         return Next(
             present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, channels, present.Protocol,
             present.Operators);
     }
 
     /// <summary>Returns the nodes with a new one at the end, or in the place of a removed one with the same id.</summary>
-    public static IReadOnlyList<DomainNode> Add(DomainDescription present, DomainNode node)
-    {
-        ArgumentNullException.ThrowIfNull(present);
-        ArgumentNullException.ThrowIfNull(node);
-        return Add(present.Nodes, node with { Since = present.Epoch + 1 });
-    }
+    public static IReadOnlyList<DomainNode> Add(DomainDescription present, DomainNode node) =>
+        Add(present.Nodes, node with { Since = present.Epoch + 1 });
 
     /// <summary>The same for nodes that were changed already.</summary>
     public static IReadOnlyList<DomainNode> Add(IReadOnlyList<DomainNode> nodes, DomainNode node)
     {
-        ArgumentNullException.ThrowIfNull(nodes);
-        ArgumentNullException.ThrowIfNull(node);
         var place = nodes.ToList().FindIndex(other => other.Id == node.Id);
         return place < 0
             ? [.. nodes, node with { Index = new((ushort)nodes.Count) }]
@@ -144,7 +130,6 @@ public static class DomainEdit
     /// <summary>Returns the nodes without one: its place stays, because streams are known by the positions of their edges.</summary>
     public static IReadOnlyList<DomainNode> Remove(DomainDescription present, string id)
     {
-        ArgumentNullException.ThrowIfNull(present);
         return
         [
             .. present.Nodes.Select(node => node.Id == id

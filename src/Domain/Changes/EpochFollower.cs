@@ -12,7 +12,6 @@ public sealed class EpochFollower(DomainDescription present, NodeIndex self)
     /// <summary>Adds a page. Returns the descriptions to adopt, oldest first; once there are any, always the same.</summary>
     public IReadOnlyList<SignedText> Add(ChainPage page)
     {
-        ArgumentNullException.ThrowIfNull(page);
         var sender = present[page.From];
         if (_adopted.Count > 0 || page.After(present.Epoch) is not { } next) return _adopted;
         var isCore = present[self].Role == NodeRole.Core;

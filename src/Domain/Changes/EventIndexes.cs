@@ -30,7 +30,6 @@ public static class EventIndexes
     /// <summary>Reads what <see cref="Format"/> returns for at least one index; null for anything else.</summary>
     public static ImmutableArray<ushort>? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var indexes = ImmutableArray.CreateBuilder<ushort>();
         foreach (var range in text.Split(','))
         {

@@ -16,7 +16,6 @@ public static class FeedContinuation
     /// <summary>Returns the position after which the feed of an epoch continues; 0 if it continues where its state is.</summary>
     public static ulong PositionIn(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (!domain.Has(Feature.SignedColdObjects) || !StateAttestation.IsRestore(domain)) return 0;
         var note = domain.RestartNotes[^1];
         if (!note.StartsWith(Start, StringComparison.Ordinal)) return 0;

@@ -11,7 +11,6 @@ public static class NextDomain
     /// <summary>Reads a decision and checks it against the present domain. The domain is null exactly when there are errors.</summary>
     public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) Read(DomainDescription present, SignedText decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (decision.Refusal(present) is { } refusal) return (null, [new("domain.yaml", 0, "", refusal)]);
         if (present.Has(Feature.EpochChains) && decision.ToBytes().Length > SignedText.BytesMax - SignedText.EndsBytesMax)
             return (null, [new("domain.yaml", 0, "", "it would exceed 512 KiB with the signatures of the cores")]);
@@ -43,8 +42,6 @@ public static class NextDomain
     /// <summary>Returns why one description may not follow another; empty if it may.</summary>
     public static IEnumerable<(string Key, string Message)> Failures(DomainDescription present, DomainDescription next)
     {
-        ArgumentNullException.ThrowIfNull(present);
-        ArgumentNullException.ThrowIfNull(next);
         if (next.Name != present.Name) yield return ("name", $"is {next.Name}, and the domain is {present.Name}");
         if (next.Epoch != present.Epoch + 1) yield return ("epoch", Text($"is {next.Epoch}, and {present.Epoch + 1} comes next"));
         if (next.PreviousFaults != present.Quorums.Faults)

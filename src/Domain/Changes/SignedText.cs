@@ -111,7 +111,6 @@ public sealed record SignedText(
     /// <summary>Like <see cref="SignPrecise"/>, for a proposal that is valid as long as the domain allows.</summary>
     public static SignedText Propose(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var expires = DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds()).AddHours(domain.Approvals.ValidHours);
         return SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text, expires);
     }
@@ -119,7 +118,6 @@ public sealed record SignedText(
     /// <summary>Reads what <see cref="ToString"/> wrote. False if there is no line with a signature, or another form.</summary>
     public static bool TryParse(string file, [NotNullWhen(true)] out SignedText? found)
     {
-        ArgumentNullException.ThrowIfNull(file);
         found = null;
         if (file.Length > BytesMax || !file.EndsWith('\n') || !TryTakeEnds(ref file, out var ends)) return false;
         var whole = file;
@@ -163,7 +161,6 @@ public sealed record SignedText(
     /// </summary>
     public Rejection? Verify(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (Epoch != domain.Epoch && !OutlastsRenewals(domain)) return WrongEpoch(domain);
         var original = domain.Has(Feature.LastingProposals) ? CarriedProposal.OriginalOf(this) : this;
         if (ReferenceEquals(original, this)) return VerifySigners(domain);
@@ -274,8 +271,6 @@ public sealed record SignedText(
     internal static SignedText SignAt(
         DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text, DateTimeOffset? expires = null)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(text);
         var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default)
         {
             Tenant = domain.Tenant.Name,

@@ -25,17 +25,11 @@ public sealed record SignedRecord(string Text, string Signature)
     };
 
     /// <summary>Returns a public key in the form of <c>domain.yaml</c>.</summary>
-    public static string TextOf(PublicKey key)
-    {
-        ArgumentNullException.ThrowIfNull(key);
-        return Convert.ToBase64String(key.Export(KeyBlobFormat.PkixPublicKey));
-    }
+    public static string TextOf(PublicKey key) => Convert.ToBase64String(key.Export(KeyBlobFormat.PkixPublicKey));
 
     /// <summary>Adds the domain, the edge and its public key to a record, and signs it.</summary>
     public static SignedRecord Sign(ContainerRecord record, string domain, string edge, Key key)
     {
-        ArgumentNullException.ThrowIfNull(record);
-        ArgumentNullException.ThrowIfNull(key);
         var text = JsonSerializer.Serialize(record with { Domain = domain, Edge = edge, Key = TextOf(key.PublicKey) }, Json);
         return new(text, Convert.ToBase64String(SignatureAlgorithm.Ed25519.Sign(key, Encoding.UTF8.GetBytes(Context + text))));
     }

@@ -35,7 +35,6 @@ public sealed class CertificateRenewal
     /// <summary>Returns whether it is time for a new certificate: less than a third of the validity is left.</summary>
     public static bool IsDue(X509Certificate2 certificate, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(certificate);
         var (from, to) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
         return to - now.UtcDateTime < (to - from) / 3;
     }
@@ -59,7 +58,6 @@ public sealed class CertificateRenewal
     /// <param name="cancel">Ends it.</param>
     public async Task RunAsync(Action look, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(look);
         using var timer = new PeriodicTimer(LookEvery, _time);
         while (await timer.WaitForNextTickAsync(cancel)) look();
     }

@@ -88,7 +88,6 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether a client of an earlier epoch is still trusted, with the same key and rights.</summary>
     public bool TreatsAlike(DomainTrust before, X509Certificate2 certificate)
     {
-        ArgumentNullException.ThrowIfNull(before);
         if (Check(certificate, isServer: false, out var who) is not null) return false;
         var (was, now) = (before.FindOperator(who!.Id), FindOperator(who.Id));
         return was is null || now is null

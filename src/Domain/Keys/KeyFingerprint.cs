@@ -7,30 +7,19 @@ namespace Massif.Domain;
 public static class KeyFingerprint
 {
     /// <summary>Returns the fingerprint of a node's three keys.</summary>
-    public static string Of(DomainNode node)
-    {
-        ArgumentNullException.ThrowIfNull(node);
-        return Of([.. node.PublicKey.Span, .. Bytes(node.EndToEndKeys.Agreement), .. Bytes(node.EndToEndKeys.Signature)]);
-    }
+    public static string Of(DomainNode node) =>
+        Of([.. node.PublicKey.Span, .. Bytes(node.EndToEndKeys.Agreement), .. Bytes(node.EndToEndKeys.Signature)]);
 
     /// <summary>Returns the fingerprint of an operator's signing key.</summary>
-    public static string Of(DomainOperator owner)
-    {
-        ArgumentNullException.ThrowIfNull(owner);
-        return Of(Bytes(owner.Key));
-    }
+    public static string Of(DomainOperator owner) => Of(Bytes(owner.Key));
 
     /// <summary>Returns the fingerprint of a warden's three keys.</summary>
-    public static string Of(WardenKeys warden)
-    {
-        ArgumentNullException.ThrowIfNull(warden);
-        return Of([.. warden.PublicKey.Span, .. Bytes(warden.EndToEndKeys.Agreement), .. Bytes(warden.EndToEndKeys.Signature)]);
-    }
+    public static string Of(WardenKeys warden) =>
+        Of([.. warden.PublicKey.Span, .. Bytes(warden.EndToEndKeys.Agreement), .. Bytes(warden.EndToEndKeys.Signature)]);
 
     /// <summary>Returns every key of a description as <c>OWNER: FINGERPRINT</c>: nodes, wardens, operators and release signers.</summary>
     public static IEnumerable<string> All(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         return
         [
             .. domain.Members.Select(node => $"{node.Id}: {Of(node)}"),
@@ -41,11 +30,7 @@ public static class KeyFingerprint
     }
 
     /// <summary>Returns the fingerprint of a CA's certificate.</summary>
-    public static string Of(DomainAuthority authority)
-    {
-        ArgumentNullException.ThrowIfNull(authority);
-        return Of(Convert.FromBase64String(authority.Text));
-    }
+    public static string Of(DomainAuthority authority) => Of(Convert.FromBase64String(authority.Text));
 
     private static byte[] Bytes(PublicKey key) => key.Export(KeyBlobFormat.PkixPublicKey);
 

@@ -15,7 +15,6 @@ public static class OperatorCertificate
     /// <summary>Returns the warning for an operator; null while there is enough time.</summary>
     public static string? Warning(string id, X509Certificate2 certificate, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(certificate);
         var end = certificate.NotAfter.ToUniversalTime();
         var days = DaysLeft(end, now);
         return days >= WarningDays ? null : string.Create(

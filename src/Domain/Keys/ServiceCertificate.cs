@@ -24,9 +24,6 @@ public static class ServiceCertificate
     /// <param name="now">The time.</param>
     public static X509Certificate2? Renew(DomainDescription domain, X509Certificate2 issued, Key key, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(issued);
-
         // Below the level, some cores may not know such certificates. But an expired one is of no use either.
         var keepsIssued = !domain.Has(Feature.OwnCertificates) && issued.NotAfter.ToUniversalTime() > now.UtcDateTime;
         return keepsIssued ? null : Issue(domain, issued, key, now);
@@ -35,7 +32,6 @@ public static class ServiceCertificate
     /// <summary>As <see cref="Renew"/>, at any feature level: the cores may have moved on since the owner's description.</summary>
     public static X509Certificate2? Issue(DomainDescription domain, X509Certificate2 issued, Key key, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         if (domain.AllOperators().FirstOrDefault(one => one.Key.Equals(key.PublicKey)) is not { } owner || !IsFor(owner.Role)) return null;
         using var tls = issued.GetECDsaPrivateKey()!;
         var message = MessageOf(domain, owner, tls.ExportSubjectPublicKeyInfo());

@@ -18,7 +18,6 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
     /// <param name="required">Whether the listener must use TLS. If not, null is returned when all keys are missing.</param>
     public static TlsFiles? Read(YamlMap entry, bool required)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         string? Path(string key, bool isRequired)
         {
             var directory = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(entry.File)) ?? "/";

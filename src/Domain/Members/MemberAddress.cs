@@ -20,11 +20,7 @@ public sealed record MemberAddress(string Id, HostPort Address, Digest Key)
     public static bool IsId(string text) => DomainReader.Name().IsMatch(text);
 
     /// <summary>Returns SHA-256 of the public key in a certificate.</summary>
-    public static Digest KeyOf(X509Certificate2 certificate)
-    {
-        ArgumentNullException.ThrowIfNull(certificate);
-        return Digest.Of(certificate.PublicKey.ExportSubjectPublicKeyInfo());
-    }
+    public static Digest KeyOf(X509Certificate2 certificate) => Digest.Of(certificate.PublicKey.ExportSubjectPublicKeyInfo());
 
     /// <summary>Reads where a machine listens; null if the text has another form.</summary>
     /// <remarks>The same place always gets the same text, because others are recognised by theirs.</remarks>

@@ -24,7 +24,6 @@ public sealed record MemberList(HostPort Listen, IReadOnlyList<MemberAddress> Me
     /// <summary>Reads the file. If there is a mistake, returns null, and the errors have the reasons.</summary>
     public static MemberList? Load(string file, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Load(file, errors) is not { } root) return null;
         var listen = root.Value<HostPort?>("listen", MemberAddress.PlaceOf, HostPort.Form);

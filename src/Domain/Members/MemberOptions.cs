@@ -22,7 +22,6 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Nod
     /// <summary>Reads the file. If there is a mistake, returns null, and the errors have the reasons.</summary>
     public static MemberOptions? Load(string file, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Load(file, errors) is not { } root) return null;
         var id = root.Text("id", pattern: DomainReader.Name(), allowed: DomainReader.NameForm);
@@ -48,7 +47,6 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Nod
 
     internal static X509Certificate2? LoadCertificate(string file, ConfigErrors errors, string certificateName, string keyName)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var home = Path.GetDirectoryName(Path.GetFullPath(file))!;
         var (certificate, key) = (Path.Combine(home, certificateName), Path.Combine(home, keyName));
         try

@@ -24,7 +24,6 @@ public sealed record PairOptions(int Machine, HostPort Listen, MemberAddress Par
     /// <summary>Reads the file. If there is a mistake, returns null, and the errors have the reasons.</summary>
     public static PairOptions? Load(string file, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Load(file, errors) is not { } root) return null;
         var machine = (int)root.Integer("machine", 1, 2);

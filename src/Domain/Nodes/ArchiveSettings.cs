@@ -65,7 +65,6 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     /// <remarks>The size limits of channels apply only to the default tenant, and so do the keys in <see cref="Cold"/>.</remarks>
     public ArchiveSettings For(DomainTenant tenant)
     {
-        ArgumentNullException.ThrowIfNull(tenant);
         if (tenant.IsDefault) return this;
         var kept = tenant.Archive ?? Kept;
         var channels = kept.Channels.Select(channel => new ArchiveChannel(channel.Key, channel.Value, null, null));
@@ -142,7 +141,6 @@ public sealed record ArchiveChannel(string Name, int Days, long? LimitBytes, Yam
     /// <remarks>Only for people who check a file: events of a removed channel are still there, and a core must start again.</remarks>
     public static IEnumerable<ConfigError> Unknown(IEnumerable<ArchiveChannel> channels, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var known = domain.Channels.Select(channel => channel.Name).Append("events").ToHashSet();
         foreach (var (name, _, _, entry) in channels.Where(channel => !known.Contains(channel.Name)))
         {

@@ -34,10 +34,6 @@ public sealed record NamedChannel(string Name, YamlMap Entry)
     public bool NeedsLedger { get; init; }
 
     /// <summary>Returns those that a domain does not have.</summary>
-    public static IEnumerable<NamedChannel> Unknown(IEdgeOptions edge, DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(edge);
-        ArgumentNullException.ThrowIfNull(domain);
-        return edge.Channels.Where(used => !domain.Channels.Any(known => known.Name == used.Name));
-    }
+    public static IEnumerable<NamedChannel> Unknown(IEdgeOptions edge, DomainDescription domain) =>
+        edge.Channels.Where(used => !domain.Channels.Any(known => known.Name == used.Name));
 }

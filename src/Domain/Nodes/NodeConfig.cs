@@ -107,7 +107,6 @@ public sealed class NodeConfig : IDisposable
     /// <exception cref="IOException">The description cannot be stored.</exception>
     public NodeConfig ContinueWith(SignedText next, EdgeSectionReader edge)
     {
-        ArgumentNullException.ThrowIfNull(next);
         Options.Descriptions.Store(next);
         var (config, errors) = LoadFor(Options.File, edge, isRunning: true, NodeOptions.IsPinned ? Text : null);
         if (config is not null) return config;
@@ -140,11 +139,8 @@ public sealed class NodeConfig : IDisposable
     }
 
     /// <summary>Reads the newest description: the one of the installation, or one that the node received since.</summary>
-    public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(NodeOptions options)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        return LoadDomain(options.DomainFile, options.Descriptions);
-    }
+    public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(NodeOptions options) =>
+        LoadDomain(options.DomainFile, options.Descriptions);
 
     internal static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(string installed, DescriptionFiles stored)
     {

@@ -14,7 +14,6 @@ public sealed record S3Encryption(string Method, string? KmsKey)
     /// <summary>Reads the keys <c>encryption</c> and <c>kms_key</c>; null for the bucket's default.</summary>
     public static S3Encryption? Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var method = map.Value("encryption", text => Methods.Contains(text) ? text : null, string.Join(", ", Methods), required: false);
         var key = map.Value("kms_key", KeyOf, "the ID, alias or ARN of a key", required: false);
         if (key is not null && method is null or "AES256") map.Error("kms_key", "requires encryption: aws:kms");

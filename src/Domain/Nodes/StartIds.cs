@@ -40,7 +40,6 @@ public static class StartIds
     /// <summary>Reads the text of 1 to <see cref="MaxCount"/> IDs; empty if it is anything else.</summary>
     public static ImmutableArray<ulong> Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var words = text.Split(' ', MaxCount + 1);
         return words.Length <= MaxCount && Array.TrueForAll(words, word => word.Length == Digits && word.All(char.IsAsciiHexDigitLower))
             ? [.. words.Select(word => ulong.Parse(word, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture))]

@@ -9,8 +9,6 @@ public static class TenantCopy
     /// <summary>Returns whether a tenant may know of a node: the provider's nodes that work for it, and its own.</summary>
     public static bool Has(DomainNode node, DomainTenant tenant)
     {
-        ArgumentNullException.ThrowIfNull(node);
-        ArgumentNullException.ThrowIfNull(tenant);
         return node.Role switch
         {
             NodeRole.Retired => false,
@@ -22,8 +20,6 @@ public static class TenantCopy
     /// <summary>Returns the copy for a tenant. The notes of an epoch are left out, because they can name anything.</summary>
     public static DomainDescription Of(DomainDescription domain, DomainTenant tenant)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(tenant);
         var nodes = domain.Nodes.Where(node => Has(node, tenant))
             .Select((node, index) => node with { Index = new((ushort)index), Serves = node.Serves.Count == 0 ? [] : [tenant.Name] })
             .Select(node => node with { Draining = [] });

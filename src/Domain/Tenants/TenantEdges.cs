@@ -6,18 +6,12 @@ namespace Massif.Domain;
 public static class TenantEdges
 {
     /// <summary>Returns the view of the tenant that owns a node.</summary>
-    public static DomainDescription ViewOfOwner(this DomainDescription domain, NodeIndex node)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return domain.ViewOf(domain.FindTenant(domain[node].Tenant) ?? DomainTenant.Default);
-    }
+    public static DomainDescription ViewOfOwner(this DomainDescription domain, NodeIndex node) =>
+        domain.ViewOf(domain.FindTenant(domain[node].Tenant) ?? DomainTenant.Default);
 
     /// <summary>Returns the nodes that a message to the tenant may name. The provider knows all.</summary>
-    public static IEnumerable<DomainNode> KnownMembers(this DomainDescription view)
-    {
-        ArgumentNullException.ThrowIfNull(view);
-        return view.Tenant.IsDefault ? view.Members : view.Members.Where(node => TenantCopy.Has(node, view.Tenant));
-    }
+    public static IEnumerable<DomainNode> KnownMembers(this DomainDescription view) =>
+        view.Tenant.IsDefault ? view.Members : view.Members.Where(node => TenantCopy.Has(node, view.Tenant));
 
     /// <summary>Returns why the tenant cannot command or configure an edge; null if it can.</summary>
     /// <remarks>An edge of another tenant gets the same response as one that does not exist.</remarks>
@@ -34,7 +28,6 @@ public static class TenantEdges
     /// <summary>Returns why an edge may not send events of a tenant; null if it may.</summary>
     public static string? WhyNotServed(this DomainDescription domain, DomainNode edge, string tenant)
     {
-        ArgumentNullException.ThrowIfNull(edge);
         if (edge.Tenant == tenant) return null;
         if (edge.Tenant != DomainTenant.DefaultName)
             return $"{edge.Id} belongs to the tenant {edge.Tenant}, and can serve no other";

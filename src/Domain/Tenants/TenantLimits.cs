@@ -12,11 +12,8 @@ public static class TenantLimits
     public const int FullMib = 512;
 
     /// <summary>Returns a tenant's part of a limit that the default tenant has in full.</summary>
-    public static long Scale(this DomainTenant tenant, long limit)
-    {
-        ArgumentNullException.ThrowIfNull(tenant);
-        return tenant.IsDefault ? limit : limit * Math.Min(tenant.Quotas.MemoryMib ?? DefaultMib, FullMib) / FullMib;
-    }
+    public static long Scale(this DomainTenant tenant, long limit) =>
+        tenant.IsDefault ? limit : limit * Math.Min(tenant.Quotas.MemoryMib ?? DefaultMib, FullMib) / FullMib;
 
     /// <summary>The same for a store that is useless below some size.</summary>
     public static int Scale(this DomainTenant tenant, int limit, int least) => (int)Math.Max(tenant.Scale(limit), least);
@@ -39,9 +36,5 @@ public static class TenantLimits
     public static string Noun(this DomainTenant tenant) => tenant is { IsDefault: true } ? "a domain" : "this tenant";
 
     /// <summary>Returns what a message about a scaled limit ends with; empty in the default tenant.</summary>
-    public static string QuotaHint(this DomainTenant tenant)
-    {
-        ArgumentNullException.ThrowIfNull(tenant);
-        return tenant.IsDefault ? "" : "; the provider can raise the tenant's memory_mib";
-    }
+    public static string QuotaHint(this DomainTenant tenant) => tenant.IsDefault ? "" : "; the provider can raise the tenant's memory_mib";
 }

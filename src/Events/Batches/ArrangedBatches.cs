@@ -76,7 +76,6 @@ public sealed class ArrangedBatches
     /// <summary>Writes all, and begins again.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var events = CollectionsMarshal.AsSpan(_events);
         var groups = new ushort[events.Length];
         for (var i = 0; i < groups.Length; i++) groups[i] = events[i].Group;

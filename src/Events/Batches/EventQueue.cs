@@ -45,7 +45,6 @@ public sealed class EventQueue(Stack<byte[]> freePages)
     /// <summary>Moves the oldest events to a batch, until that is full or this queue is empty.</summary>
     public void MoveTo(BatchBuilder batch)
     {
-        ArgumentNullException.ThrowIfNull(batch);
         for (; Count > 0; Count--)
         {
             if (IsEnd(_pages.Peek().AsSpan(_read))) FreePage();

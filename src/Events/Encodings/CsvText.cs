@@ -12,7 +12,6 @@ public static class CsvText
     /// <summary>Returns a value as one cell: printable, guarded against formulas, and quoted if necessary (RFC 4180).</summary>
     public static string Cell(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var safe = Guard(text is ['\t' or '\r', ..] ? $"'{text}" : text, guardStart: true);
         return safe.AsSpan().ContainsAny(",\"") ? $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : safe;
     }

@@ -44,7 +44,6 @@ public static class EventJson
     /// <summary>Writes text as a value. Bytes that are not UTF-8 appear as U+FFFD.</summary>
     public static void WriteText(Utf8JsonWriter writer, ReadOnlySpan<byte> text)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         if (Utf8.IsValid(text)) writer.WriteStringValue(text);
         else writer.WriteStringValue(EventText.Decode(text));
     }

@@ -19,7 +19,6 @@ public static class EventJsonReader
     /// <exception cref="InvalidOperationException">A field has a value of another kind.</exception>
     public static void Read(JsonElement json, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         draft.Reset(json.TryGetProperty(FieldNames.NameOf(EventField.Original), out var raw) ? Bytes(raw) : []);
         draft.Flags = EventFlags.None;
         foreach (var member in json.EnumerateObject())
@@ -36,7 +35,6 @@ public static class EventJsonReader
     /// <summary>Sets the first and last time of an aggregated event, if the object has both.</summary>
     public static void SetSpan(JsonElement json, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if (json.TryGetProperty(FieldNames.NameOf(EventField.TimeFirst), out var first)
             && json.TryGetProperty(FieldNames.NameOf(EventField.TimeLast), out var last)) draft.SetSpan(Time(first), Time(last));
     }
@@ -45,7 +43,6 @@ public static class EventJsonReader
     /// <exception cref="InvalidOperationException">The value is of another kind.</exception>
     public static void Set(EventField field, JsonElement value, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         switch (field)
         {
             case EventField.Time: draft.Time = Time(value); break;

@@ -33,7 +33,6 @@ public sealed class EventJsonWriter
     /// <summary>Writes one event as an object, with <paramref name="more"/> members that each begin with a comma.</summary>
     public void Write(IBufferWriter<byte> destination, in EventView view, EventId id, ReadOnlySpan<byte> more = default)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var text = new JsonText(destination);
         text.Add("{\"event.id\":\""u8);
         text.Add(IdStartOf(id));

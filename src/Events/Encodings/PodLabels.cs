@@ -29,7 +29,6 @@ public static class PodLabels
     /// <summary>Adds the members to the JSON object of an event.</summary>
     public static string AddTo(string json)
     {
-        ArgumentNullException.ThrowIfNull(json);
         if (!json.Contains("\"labels.orchestrator.", StringComparison.Ordinal)) return json;
         var root = JsonElement.Parse(json);
         foreach (var name in Names.Where(name => root.TryGetProperty("event.id", out _) && !root.TryGetProperty(name, out _)))

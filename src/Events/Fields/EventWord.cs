@@ -42,7 +42,6 @@ public sealed class EventWord
     /// <summary>Creates a word. False if the text is none.</summary>
     public static bool TryCreate(string text, [NotNullWhen(true)] out EventWord? word)
     {
-        ArgumentNullException.ThrowIfNull(text);
         word = text.Length is > 0 and <= LengthMax && text.All(c => c < 128 && IsWordByte((byte)c)) ? new(text) : null;
         return word is not null;
     }

@@ -16,12 +16,7 @@ public static class BlockingReport
     /// <summary>Adds it to an event.</summary>
     /// <param name="draft">The event.</param>
     /// <param name="reason">Why the edge does not block what it should; empty if it does.</param>
-    public static void AddTo(EventDraft draft, string reason)
-    {
-        ArgumentNullException.ThrowIfNull(draft);
-        ArgumentNullException.ThrowIfNull(reason);
-        draft.AddAttribute(Attribute, Encoding.UTF8.GetBytes(Short(reason)));
-    }
+    public static void AddTo(EventDraft draft, string reason) => draft.AddAttribute(Attribute, Encoding.UTF8.GetBytes(Short(reason)));
 
     /// <summary>
     /// Returns the reason in an event of an edge, empty if the edge blocks what it should, also at its start; null if the event does not

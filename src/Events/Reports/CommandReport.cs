@@ -36,7 +36,6 @@ public readonly record struct CommandReport(string Command, string State, string
     /// <remarks>Half a pair does not survive a snapshot, so a core that restarts would diverge.</remarks>
     public static string DetailOf(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (text.Length > StoredDetailMax && char.IsSurrogatePair(text, StoredDetailMax - 1)) text = text.Insert(StoredDetailMax - 1, " ");
         return text.Length > DetailMax && char.IsSurrogatePair(text, DetailMax - 1) ? text[..(DetailMax - 1)] : Short(text);
     }
@@ -48,7 +47,6 @@ public readonly record struct CommandReport(string Command, string State, string
     /// <summary>Adds it to an event.</summary>
     public void AddTo(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         draft.AddAttribute("command_id"u8, Encoding.UTF8.GetBytes(Command));
         draft.AddAttribute("command_state"u8, Encoding.UTF8.GetBytes(State));
         if (Detail.Length > 0) draft.AddAttribute("command_detail"u8, Encoding.UTF8.GetBytes(Short(Detail)));

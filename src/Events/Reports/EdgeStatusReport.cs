@@ -78,7 +78,6 @@ public sealed record EdgeStatusReport(long Machine, string PairError, long Membe
     /// <summary>Adds the report to an event.</summary>
     public void AddTo(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         draft.AddAttribute("machine"u8, Machine);
         Add(draft, "pair_trouble"u8, PairError);
         Add(draft, "geoip_error"u8, GeoIpError);

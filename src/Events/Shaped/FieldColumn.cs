@@ -29,8 +29,6 @@ public sealed class FieldColumn
     /// <returns>Null if it has none or several, or if that is not a text, an integer or an IPv4 address with a column.</returns>
     public static FieldColumn? Of(ShapeRows shape, FieldSet fields)
     {
-        ArgumentNullException.ThrowIfNull(shape);
-        ArgumentNullException.ThrowIfNull(fields);
         if (fields.Fields.Any(field => field >= EventField.Channel)) return null;
         var template = shape.Template;
         var spans = fields.Fields.Select(template.Find).Concat(fields.Labels.Select(label => template.Find(label)));

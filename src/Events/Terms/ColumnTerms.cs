@@ -25,7 +25,6 @@ public sealed class ColumnTerms(TermCollector terms)
     /// <exception cref="FormatException">It is malformed.</exception>
     public void Add(ColumnTable table)
     {
-        ArgumentNullException.ThrowIfNull(table);
         foreach (var shape in table.Shapes)
         {
             _added.Clear();

@@ -50,7 +50,6 @@ public sealed class TermQuery
     /// <summary>Returns the query for any of some conditions.</summary>
     public static TermQuery Any(IEnumerable<TermQuery> parts)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         var (listed, size) = (new List<TermQuery>(), 0);
         foreach (var part in parts)
         {
@@ -66,7 +65,6 @@ public sealed class TermQuery
     /// <param name="find">Returns which of them have a term. The result is not changed.</param>
     public BitArray Evaluate(int blocks, Func<uint, BitArray> find)
     {
-        ArgumentNullException.ThrowIfNull(find);
         if (_term is { } term) return find(term);
         var result = new BitArray(blocks, _needsAll);
         foreach (var part in _parts)

@@ -107,7 +107,6 @@ public readonly ref struct PublishedMessage
     /// <summary>Appends the message to a bundle.</summary>
     public void WriteTo(IBufferWriter<byte> bundle)
     {
-        ArgumentNullException.ThrowIfNull(bundle);
         var rest = bundle.GetSpan(Length);
         rest[0] = (byte)(Math.Min(Qos, AtLeastOnce) | (IsTls ? Tls : 0) | (IsDirect ? Direct : 0)
             | (Qos == 2 ? ExactlyOnce : 0) | (Retain ? Retained : 0) | (Frame == 0 ? 0 : HasFrame));

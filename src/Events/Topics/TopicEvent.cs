@@ -31,7 +31,6 @@ public static class TopicEvent
     /// <summary>Adds the tag and the labels to a draft before its payload is parsed, so that the payload cannot take their names.</summary>
     public static void Mark(EventDraft draft, scoped in PublishedMessage message)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         draft.AddTag(message.IsDirect ? Direct : Ordered);
         draft.SetAttribute(Topic, message.Topic);
         draft.SetAttribute(Client, message.Client);

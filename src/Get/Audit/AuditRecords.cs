@@ -37,7 +37,6 @@ public sealed class AuditRecords(int parts = 1)
     /// <param name="peer">The address of the sender; null for none.</param>
     public void Complete(EventDraft draft, IpAddress? peer)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if (!Completes(draft.Dataset) || !IsOfAuditSystem(draft)) return;
         var type = AttributeOf(draft, "audit_type"u8);
         if (type is "EXECVE" or "1309" or "PROCTITLE" or "1327") AddCommandLine(draft, type is "EXECVE" or "1309");

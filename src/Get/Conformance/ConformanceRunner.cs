@@ -15,7 +15,6 @@ public static class ConformanceRunner
     /// <param name="name">Name of the file, for the results.</param>
     public static IEnumerable<ConformanceResult> Run(IEnumerable<string> lines, string name)
     {
-        ArgumentNullException.ThrowIfNull(lines);
         var number = 0;
         foreach (var line in lines)
         {

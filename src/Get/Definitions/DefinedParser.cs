@@ -58,7 +58,6 @@ public sealed class DefinedParser : IMessageParser
         FieldValues values,
         IReadOnlyList<MessageForm> forms)
     {
-        ArgumentNullException.ThrowIfNull(forms);
         (Name, Dataset, Applications, _values, _forms) = (name, dataset, applications, values, [.. forms]);
         _contains = [.. contains.Select(Encoding.UTF8.GetBytes)];
         _marks = [.. forms.Select(

@@ -37,8 +37,6 @@ public abstract class FieldTarget
     /// </summary>
     public static FieldTarget? Parse(string text, IReadOnlyDictionary<string, ValueTable> tables, out string? error)
     {
-        ArgumentNullException.ThrowIfNull(text);
-        ArgumentNullException.ThrowIfNull(tables);
         error = null;
         if (text.LastIndexOf(" unless ", StringComparison.Ordinal) is > 0 and var unless)
         {

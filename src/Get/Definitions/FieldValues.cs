@@ -23,8 +23,6 @@ public sealed class FieldValues
     /// <summary>Adds a field. Returns the mistake, or null.</summary>
     public string? Add(string name, string value)
     {
-        ArgumentNullException.ThrowIfNull(name);
-        ArgumentNullException.ThrowIfNull(value);
         _fields.Add(name);
         if (!FieldNames.TryParse(name, out var field))
         {

@@ -13,7 +13,6 @@ public static class OptionalParts
     /// <summary>Returns the patterns that a text stands for, those with a part first. Empty if there is a mistake.</summary>
     public static IReadOnlyList<string> Expand(string text, out string? error)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var pieces = text.Split(Begin).Select(piece => piece.Split(End)).ToList();
         error = pieces[0].Length > 1 || pieces.Skip(1).Any(piece => piece.Length != 2) ? $"each {Begin} needs a {End} before the next one"
             : pieces.Count - 1 > Max ? $"a pattern can have at most {Max} optional parts"

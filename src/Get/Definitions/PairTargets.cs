@@ -37,8 +37,6 @@ public sealed class PairTargets
     /// <summary>Adds a name with its targets, separated by commas. Returns the mistake, or null.</summary>
     public string? Add(string name, string targets, IReadOnlyDictionary<string, ValueTable> tables)
     {
-        ArgumentNullException.ThrowIfNull(name);
-        ArgumentNullException.ThrowIfNull(targets);
         if (_names == NamesMax) return $"a message can have at most {NamesMax} fields";
         var found = new List<FieldTarget>();
         foreach (var target in targets.Split(',', StringSplitOptions.TrimEntries))
@@ -89,7 +87,6 @@ public sealed class PairConditions
     /// <summary>Adds a name with its allowed values.</summary>
     public void Add(string name, IReadOnlyList<string> values)
     {
-        ArgumentNullException.ThrowIfNull(values);
         var entry = new Entry(1UL << _names++, [.. values.Select(Encoding.UTF8.GetBytes)]);
         _entries.Add(Encoding.UTF8.GetBytes(name), entry);
         if ((_forbidden & entry.Bit) == 0) _required.Add([new(name, entry.Values)]);
@@ -98,7 +95,6 @@ public sealed class PairConditions
     /// <summary>Adds a name that must be present, with any value. In <c>a | b</c>, either name is enough.</summary>
     public void Require(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         var entry = new Entry(1UL << _names++, null);
         foreach (var one in name.Split(PairTargets.Or)) _entries.Add(Encoding.UTF8.GetBytes(one), entry);
         _required.Add([.. name.Split(PairTargets.Or).Select(one => new JsonClue(one, values: null))]);
@@ -107,7 +103,6 @@ public sealed class PairConditions
     /// <summary>Adds a name that must be missing.</summary>
     public void Forbid(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         _forbidden |= 1UL << _names;
         _forbiddenEnds.Add(Encoding.UTF8.GetBytes(name[(name.LastIndexOf('.') + 1)..]));
         Add(name, []);

@@ -16,8 +16,6 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
     /// <summary>Returns each field that differs, in one line; empty if the example is as it should be.</summary>
     public IReadOnlyList<string> Check(EventTranslator translator, EventWord parser)
     {
-        ArgumentNullException.ThrowIfNull(translator);
-        ArgumentNullException.ThrowIfNull(parser);
         var draft = new EventDraft();
         var context = new ReceiveContext
         {
@@ -43,7 +41,6 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
     /// <param name="fields">Names of fields with their values as text; an empty one must be absent.</param>
     public static IReadOnlyList<string> Differences(in EventView view, IReadOnlyDictionary<string, string> fields)
     {
-        ArgumentNullException.ThrowIfNull(fields);
         var differences = new List<string>();
         foreach (var (name, wanted) in fields)
         {
@@ -57,7 +54,6 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
     /// <summary>Returns the value of a field or label as text; empty if the event has none.</summary>
     public static string ValueOf(in EventView view, string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         if (FieldNames.TryParse(name, out var field))
         {
             if (field == EventField.Flags) return string.Join(", ", FlagNames.NamesOf(view.Flags & FieldValues.ParserFlags));

@@ -57,7 +57,6 @@ public sealed class TextPattern
     /// <summary>Reads a pattern. Null if there is a mistake.</summary>
     public static TextPattern? Parse(string text, IReadOnlyDictionary<string, ValueTable> tables, out string? error)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var parts = new List<Part>();
         var literal = new StringBuilder();
         error = null;

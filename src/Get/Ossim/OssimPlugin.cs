@@ -84,8 +84,6 @@ public sealed class OssimPlugin : IMessageParser
     /// <param name="error">The mistake.</param>
     public static OssimPlugin? Read(string name, string text, out PluginNote? error)
     {
-        ArgumentNullException.ThrowIfNull(name);
-        ArgumentNullException.ThrowIfNull(text);
         var sections = PluginText.Read(text, out var line);
         error = sections is null ? new(line, "", "", "is neither a [section] nor option=value") : null;
         if (sections is null) return null;
@@ -117,7 +115,6 @@ public sealed class OssimPlugin : IMessageParser
     /// <inheritdoc />
     public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         Span<char> room = stackalloc char[LogFileLine.Room(message, draft)];
         Span<int> candidates = stackalloc int[_rules.Length];
         var isOfLog = _ownsAll || IsOfLog(context.Known);

@@ -34,7 +34,6 @@ public readonly record struct ForbiddenFields(ulong Bits)
     /// <summary>Reads names with spaces between them, and ignores those that cannot be forbidden.</summary>
     public static ForbiddenFields Parse(string names)
     {
-        ArgumentNullException.ThrowIfNull(names);
         var bits = 0UL;
         foreach (var name in names.Split(' '))
         {

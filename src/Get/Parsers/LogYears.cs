@@ -25,7 +25,6 @@ public sealed class LogYears(int first, int offsetMinutes)
     /// <summary>Goes on to the time of an event, if its year was assumed.</summary>
     public void Take(EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if ((draft.Flags & EventFlags.YearAssumed) != 0 && draft.Time is { } time) Nearest = time;
     }
 }

@@ -34,11 +34,8 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     internal LogZones? OfSenders => _senders.Length == 0 ? null : zone is null ? this : field ??= new(null, _senders);
 
     /// <summary>Returns the offset of a zone in minutes east of UTC at a time in nanoseconds since 1970 UTC.</summary>
-    public static int OffsetMinutes(TimeZoneInfo zone, long time)
-    {
-        ArgumentNullException.ThrowIfNull(zone);
-        return (int)zone.GetUtcOffset(DateTime.UnixEpoch.AddTicks(time / 100)).TotalMinutes;
-    }
+    public static int OffsetMinutes(TimeZoneInfo zone, long time) =>
+        (int)zone.GetUtcOffset(DateTime.UnixEpoch.AddTicks(time / 100)).TotalMinutes;
 
     /// <summary>Returns the zones that can apply to one message, for an agent, which forwards it without parsing it.</summary>
     /// <param name="peer">The address of its sender.</param>

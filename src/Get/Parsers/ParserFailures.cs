@@ -57,8 +57,6 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
     /// <summary>Notes that a parser gave up a line at its limit. The event names the parser, so that rules can find such lines.</summary>
     public static void AddOverLimit(EventWord parser, scoped in ReceiveContext context, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(parser);
-        ArgumentNullException.ThrowIfNull(draft);
         draft.SetAttribute("parser_over_limit"u8, parser.Utf8);
         context.Failures?.Count(parser, "limit exceeded");
     }
@@ -75,7 +73,6 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
     /// <summary>Notes a failure at a line of this context. The parser is left out until <see cref="EndLine"/>.</summary>
     public void Add(ParserFailedException failure, in ReceiveContext context)
     {
-        ArgumentNullException.ThrowIfNull(failure);
         var entry = Count(failure.Parser, failure.InnerException?.GetType().Name ?? "");
         var sender = SenderOf(context);
         if (entry.BySender.Count < SendersMax || entry.BySender.ContainsKey(sender))

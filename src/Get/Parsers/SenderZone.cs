@@ -35,7 +35,6 @@ public sealed class SenderZone
     /// <summary>Parses an address, a network, a host name or <c>*.suffix</c>; null if it is none of them.</summary>
     public static SenderZone? Of(string sender, TimeZoneInfo zone)
     {
-        ArgumentNullException.ThrowIfNull(sender);
         var parts = sender.Split('/', 2);
         if (IpAddress.TryParse(parts[0], out var address))
         {

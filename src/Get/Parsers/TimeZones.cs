@@ -22,7 +22,6 @@ public static class TimeZones
     /// <remarks>Abbreviations such as CET are rejected, because it is unclear whether they include daylight saving time.</remarks>
     public static TimeZoneInfo? Find(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         if (name is "UTC" or "utc" or "GMT" or "Z") return TimeZoneInfo.Utc;
         if (OffsetOf(name) is { } minutes) return TimeZoneInfo.CreateCustomTimeZone(name, TimeSpan.FromMinutes(minutes), name, name);
         if (name.Length > NameLengthMax || name.IndexOf('/', StringComparison.Ordinal) <= 0) return null;

@@ -25,8 +25,6 @@ public static class AgentChanges
     /// <summary>Returns what turns the parsed event into the wanted one. An empty value removes a field.</summary>
     public static IReadOnlyList<MessageLabel> Between(EventDraft parsed, EventDraft wanted, in EventView view)
     {
-        ArgumentNullException.ThrowIfNull(parsed);
-        ArgumentNullException.ThrowIfNull(wanted);
         var (changes, left, isCut) = (new List<MessageLabel>(), MaxBytes, false);
         Number("flags", 0, (long)(wanted.Flags & ~parsed.Flags));
         Number("no_flags", 0, (long)(parsed.Flags & ~wanted.Flags));

@@ -91,7 +91,6 @@ public static class AgentReport
     /// <param name="draft">The event to fill.</param>
     public static bool TryFill(ReadOnlySpan<byte> text, in AgentFacts known, in ReceiveContext context, bool withLines, EventDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if (known.Report is null) return false;
         var values = new Dictionary<string, ReadOnlyMemory<byte>>(StringComparer.Ordinal);
         foreach (var (name, value) in known.Report) values[EventText.Decode(name.Span)] = value;

@@ -72,7 +72,6 @@ public static class AgentMessage
     /// <param name="known">What is known of it.</param>
     public static void Write(IBufferWriter<byte> to, ReadOnlySpan<byte> text, in AgentFacts known)
     {
-        ArgumentNullException.ThrowIfNull(to);
         var facts = known.Facts;
         var pri = facts is { Facility: null, Severity: null } ? PriDefault : ((facts.Facility ?? 1) * 8) + (facts.Severity ?? 5);
         var header = to.GetSpan(64);

@@ -24,7 +24,6 @@ public static class ForwardedEvent
     /// <exception cref="FormatException">The record is invalid.</exception>
     public static SentRecord Read(ReadOnlyMemory<byte> json, string domain, EventDraft scratch)
     {
-        ArgumentNullException.ThrowIfNull(scratch);
         if (json.Length > BytesMax) throw new FormatException("it is larger than 4 MiB");
         try
         {

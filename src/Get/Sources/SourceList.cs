@@ -111,7 +111,6 @@ public sealed class SourceList
     /// <summary>Forgets what kind the sources with these datasets are, because parsers have changed.</summary>
     public void ForgetDatasets(IReadOnlySet<string> datasets)
     {
-        ArgumentNullException.ThrowIfNull(datasets);
         foreach (var source in All.Where(source => datasets.Contains(source.Dataset.Text))) source.ForgetDataset();
     }
 
@@ -134,7 +133,6 @@ public sealed class SourceList
     /// <remarks>Inputs that no longer exist are left out with their sources.</remarks>
     public void Restore(SavedSources saved, long now)
     {
-        ArgumentNullException.ThrowIfNull(saved);
         foreach (var one in saved.Inputs)
         {
             if (Array.Find(_inputs, input => input.Name == one.Name) is not { } input) continue;

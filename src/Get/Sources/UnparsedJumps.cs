@@ -20,7 +20,6 @@ public sealed class UnparsedJumps
     /// <param name="now">Monotonic time in nanoseconds.</param>
     public IReadOnlyList<UnparsedJump> Take(IEnumerable<Source> sources, long now)
     {
-        ArgumentNullException.ThrowIfNull(sources);
         _refilledAt = Math.Max(_refilledAt, now);
         var allowed = SourceList.ReportsMax - (int)((_refilledAt - now + RefillInterval - 1) / RefillInterval);
         if (allowed <= 0) return [];

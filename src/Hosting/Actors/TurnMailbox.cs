@@ -32,7 +32,6 @@ public sealed class TurnQueue : IMessageQueue
     /// <inheritdoc />
     public void CleanUp(IActorRef owner, IMessageQueue deadletters)
     {
-        ArgumentNullException.ThrowIfNull(deadletters);
         foreach (var envelope in _order.Drain()) deadletters.Enqueue(owner, envelope);
     }
 }

@@ -35,7 +35,6 @@ public sealed class PartnerSerializer(ExtendedActorSystem system) : Serializer(s
     /// <inheritdoc />
     public override object FromBinary(byte[] bytes, Type type)
     {
-        ArgumentNullException.ThrowIfNull(bytes);
         if (bytes.Length < HeadBytes) throw new System.Runtime.Serialization.SerializationException("The message is too short.");
         return new PartnerMessage(bytes[0], BitConverter.ToUInt64(bytes, 1), bytes.AsMemory(HeadBytes));
     }

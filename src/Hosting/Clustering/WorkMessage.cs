@@ -59,7 +59,6 @@ public sealed class WorkSerializer(ExtendedActorSystem system) : Serializer(syst
     /// <inheritdoc />
     public override object FromBinary(byte[] bytes, Type type)
     {
-        ArgumentNullException.ThrowIfNull(bytes);
         if (bytes.Length < BodyAt) throw new SerializationException("The message is too short.");
         return new WorkMessage(
             (WorkKind)bytes[0],

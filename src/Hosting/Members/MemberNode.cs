@@ -46,7 +46,6 @@ public sealed partial class MemberNode : INode
     public static MemberNode Start(
         MemberOptions options, X509Certificate2 certificate, string build, IMemberWork work, IMemberStore? store, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(options);
         return new(options, certificate, build, work, store, logger);
     }
 

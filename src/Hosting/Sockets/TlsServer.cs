@@ -25,7 +25,6 @@ public sealed partial class TlsServer
     /// <exception cref="IOException">A file cannot be used; the message names it.</exception>
     public TlsServer(string name, TlsFiles files, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(files);
         (_name, _files, _logger) = (name, files, logger);
         _identity = files.Load(files.ReadAll());
         LogCertificate();

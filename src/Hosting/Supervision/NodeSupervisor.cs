@@ -15,7 +15,6 @@ public sealed class NodeSupervisor : INodeSupervisor
     /// <param name="logger">Receives failures.</param>
     internal NodeSupervisor(ActorSystem system, string name, ILogger logger)
     {
-        ArgumentNullException.ThrowIfNull(system);
         var completion = _completion;
         _node = system.ActorOf(Props.Create(() => new NodeActor(completion, logger)), Uri.EscapeDataString(name));
     }
@@ -24,11 +23,8 @@ public sealed class NodeSupervisor : INodeSupervisor
     public Task Completion => _completion.Task;
 
     /// <inheritdoc />
-    public void Start<TInput>(HostHandle<TInput> handle, ISynchronousHost<TInput> host, Func<long> clock)
-    {
-        ArgumentNullException.ThrowIfNull(handle);
+    public void Start<TInput>(HostHandle<TInput> handle, ISynchronousHost<TInput> host, Func<long> clock) =>
         _node.Tell(new StartChild("host", HostActor<TInput>.Of(host, clock, handle), StopHost.Instance, null));
-    }
 
     /// <summary>Starts an actor that works for the host. Start it before the host, so that it stops after it.</summary>
     /// <param name="name">Its name in the tree.</param>
@@ -45,11 +41,7 @@ public sealed class NodeSupervisor : INodeSupervisor
     }
 
     /// <inheritdoc />
-    public void Start(Service service)
-    {
-        ArgumentNullException.ThrowIfNull(service);
-        _node.Tell(new StartChild(service.Name, ServiceActor.Of(service), StopService.Instance, service));
-    }
+    public void Start(Service service) => _node.Tell(new StartChild(service.Name, ServiceActor.Of(service), StopService.Instance, service));
 
     /// <inheritdoc />
     public Task<ServiceStatus[]> StatusAsync(CancellationToken cancel) => _node.Ask<ServiceStatus[]>(GetServices.Instance, cancel);

@@ -34,7 +34,6 @@ public sealed record Service(string Name, Func<CancellationToken, Task> RunAsync
     /// <param name="open">Opens it, and returns a function that runs until cancelled and then closes it. Called before each run.</param>
     public static async Task<Service> OpenAsync(string name, Func<Task<Func<CancellationToken, Task>>> open)
     {
-        ArgumentNullException.ThrowIfNull(open);
         Func<CancellationToken, Task>? opened = await open();
         return new(name, async cancel => await (Interlocked.Exchange(ref opened, null) ?? await open())(cancel));
     }

@@ -23,7 +23,6 @@ public sealed class TaskSupervisor(ILogger logger, TimeProvider time) : INodeSup
     /// <inheritdoc />
     public void Start<TInput>(HostHandle<TInput> handle, ISynchronousHost<TInput> host, Func<long> clock)
     {
-        ArgumentNullException.ThrowIfNull(handle);
         lock (_gate)
         {
             if (_stop is not null) return;
@@ -36,7 +35,6 @@ public sealed class TaskSupervisor(ILogger logger, TimeProvider time) : INodeSup
     /// <inheritdoc />
     public void Start(Service service)
     {
-        ArgumentNullException.ThrowIfNull(service);
         lock (_gate)
         {
             if (_stop is not null) return;

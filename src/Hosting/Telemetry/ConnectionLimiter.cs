@@ -47,7 +47,6 @@ public sealed class ConnectionLimiter(int max, int perAddressMax, TimeSpan first
     /// <summary>Marks the connection of a request as authenticated, for clients that show something else than a certificate.</summary>
     public static void Pass(HttpContext context)
     {
-        ArgumentNullException.ThrowIfNull(context);
         var items = context.Features.GetRequiredFeature<IConnectionItemsFeature>().Items;
         if (items.TryGetValue(typeof(ConnectionLimiter), out var pass)) ((Func<bool>)pass!)();
     }

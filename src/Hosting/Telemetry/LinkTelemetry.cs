@@ -40,11 +40,8 @@ public static class LinkTelemetry
     }
 
     /// <summary>Returns the health of the links: a node needs at least one.</summary>
-    public static NodeHealth Health(DomainDescription domain, NodeIndex self, ILinks links)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return Neighbours(domain, self).Any(node => links.IsUp(node.Index)) ? new(true, "ok") : new(false, "no link to any neighbor");
-    }
+    public static NodeHealth Health(DomainDescription domain, NodeIndex self, ILinks links) =>
+        Neighbours(domain, self).Any(node => links.IsUp(node.Index)) ? new(true, "ok") : new(false, "no link to any neighbor");
 
     private static IEnumerable<DomainNode> Neighbours(DomainDescription domain, NodeIndex self) =>
         domain.Nodes.Where(node => domain.Dials(self, node.Index) || domain.Dials(node.Index, self));

@@ -15,7 +15,6 @@ public static class ListenFailure
     /// <param name="failure">The exception of the attempt.</param>
     public static IOException Of(string key, IPEndPoint address, Exception failure)
     {
-        ArgumentNullException.ThrowIfNull(failure);
         var socket = failure as SocketException ?? failure.GetBaseException() as SocketException;
         var reason = socket?.SocketErrorCode switch
         {

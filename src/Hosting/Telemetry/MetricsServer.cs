@@ -93,7 +93,6 @@ public sealed class MetricsServer : IAsyncDisposable
     public static async Task<MetricsServer> StartAsync(
         IPEndPoint endpoint, ITelemetrySource source, MetricsServerLimits? limits = null, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(source);
         limits ??= new();
         var limiter = new ConnectionLimiter(ConnectionsMax, ConnectionsMax, limits.RequestTimeout);
         var builder = WebApplication.CreateEmptyBuilder(new());

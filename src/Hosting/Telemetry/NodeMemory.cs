@@ -10,8 +10,6 @@ public static class NodeMemory
     /// <summary>Adds the limits of every node: its links, and the connections to its metrics.</summary>
     public static void AddNode(this MemoryBound bound, DomainDescription domain, NodeIndex self, IReadOnlyList<Uplink>? uplinks = null)
     {
-        ArgumentNullException.ThrowIfNull(bound);
-        ArgumentNullException.ThrowIfNull(domain);
         var links = new LinkOptions();
         var near = domain.Nodes.Where(node => domain.Dials(self, node.Index) || domain.Dials(node.Index, self)).ToList();
         var (neighbours, machines) = (near.Count, near.Sum(node => node.Role == NodeRole.Edge ? 2 : 1)); // An edge can be a pair.

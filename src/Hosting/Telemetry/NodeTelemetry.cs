@@ -45,7 +45,6 @@ public sealed class NodeTelemetry(
     /// </summary>
     public static IEnumerable<Metric> Convert(Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(counters);
         foreach (var group in counters.All().GroupBy(counter => counter.Name.Split('{')[0], StringComparer.Ordinal))
         {
             var samples = group.Select(counter => new MetricSample(counter.Value, LabelsOf(counter.Name)));

@@ -13,7 +13,6 @@ public sealed record ContainerHistory(
     /// <exception cref="LedgerGapException">A tile is unavailable.</exception>
     public static async Task<ContainerHistory> ReadAsync(RecordReader reader, string wanted, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var (problems, all) = (new RecordProblems(), new AllSeries());
         var (exact, prefixed) = (new HashSet<string>(), new SortedSet<string>(StringComparer.Ordinal));
         await foreach (var (_, _, record) in reader.ReadAsync(problems, 0, cancel))

@@ -56,7 +56,6 @@ public sealed record ContainerUsage(
     public static async Task<ContainerUsage> ComputeAsync(
         RecordReader reader, UsageGroup group, long from, long until, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         until = Math.Min(until, reader.Time);
         var (problems, all, lives) = (new RecordProblems(), new AllSeries(), new Dictionary<(string, string), ContainerLife>());
         await foreach (var (_, _, record) in reader.ReadAsync(problems, from - Blackout.Settling, cancel))

@@ -34,7 +34,6 @@ public sealed class RecordReader
     public static async Task<RecordReader> OpenAsync(
         LedgerReader ledger, long size, IReadOnlyCollection<string> channels, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(ledger);
         var (erased, unseen, time) = (new HashSet<long>(), channels.ToList(), 0L);
         string? origin = null;
         await foreach (var (index, leaf) in ledger.ReadLeavesAsync(0, cancel))

@@ -49,7 +49,6 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
     /// <exception cref="LedgerGapException">No source has its partial tiles.</exception>
     public async Task<TileTree> OpenAsync(TreeHead head, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(head);
         foreach (var source in InOrder)
         {
             var began = Clock.GetTimestamp();
@@ -72,7 +71,6 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
     /// <inheritdoc cref="TileFetch"/>
     public async Task<byte[]?> FetchAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(isValid);
         foreach (var source in InOrder)
         {
             var began = Clock.GetTimestamp();
@@ -94,7 +92,6 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
     /// <summary>Fetches the bodies of some leaves of one bundle, by index. Those that no source has are left out.</summary>
     public async Task<IReadOnlyDictionary<long, Body>> FetchBodiesAsync(IReadOnlyDictionary<long, Leaf> leaves, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(leaves);
         var found = new Dictionary<long, Body>();
         foreach (var alike in leaves.GroupBy(leaf => leaf.Value.Kind == LeafKind.Seal, leaf => leaf.Key))
         {

@@ -30,7 +30,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <summary>Loads the stored mark. Returns false if there is none that belongs to this copy and to this tree.</summary>
     public async Task<bool> ResumeAsync(TileTree tree, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         if (LedgerMark.Read(files, keyFile) is not { } mark || TreeHead.Parse(mark.Head) is not { } head) return false;
         if (head.Origin != tree.Head.Origin || head.Size > tree.Head.Size) return false;
         try
@@ -55,7 +54,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <param name="cancel">Ends the check.</param>
     public async Task CheckNewAsync(TileTree tree, long rewritten, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         var first = Math.Min(Math.Min(_verified?.Size ?? 0, rewritten) / Tile.FullWidth, Math.Max(0, tree.Bundles - 1));
         await CheckAsync(tree, first, tree.Bundles, cancel);
         _verified = tree.Head;
@@ -64,7 +62,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <summary>Checks the incomplete bundles before the last one, and some others.</summary>
     public async Task RetryAsync(TileTree tree, IEnumerable<long> suspects, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         // Newest first, because an erasure follows what it erases.
         List<long> bundles = [.. repair.Incomplete.Where(bundle => bundle < tree.Bundles - 1).Union(suspects).OrderDescending()];
         foreach (var bundle in bundles) await repair.CheckAsync(tree, RangeOf(bundle, bundle + 1), cancel);
@@ -74,7 +71,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <summary>Continues the rolling pass over the whole copy. Returns whether this step has ended it.</summary>
     public async Task<bool> StepAsync(TileTree tree, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         var end = Math.Min(Next + StepBundles, tree.Bundles);
         await CheckAsync(tree, Next, end, cancel);
         Next = end < tree.Bundles ? end : 0;
@@ -85,7 +81,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <exception cref="LedgerGapException">A bundle is not available.</exception>
     public async Task ExpireAsync(TileTree tree, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         var (first, end) = (_expired, Math.Min(_expired + GroupBundles, tree.Bundles - 1));
         while (_expired < end && await repair.TryExpireAsync(tree, _expired, cancel)) _expired++;
         Measure(tree, Bundles(first, _expired));
@@ -95,7 +90,6 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
     public async Task<long> BytesPerDayAsync(TileTree tree, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         if (tree.Bundles == 0) return 0;
         var reader = new LedgerReader(tree, new([]));
         var newest = (await reader.ReadLeafAsync(tree.Head.Size - 1, cancel)).When;

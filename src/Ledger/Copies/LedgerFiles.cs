@@ -59,7 +59,6 @@ public sealed class LedgerFiles : ILedgerSource
     /// <summary>Returns the first bodies from an index on, in order, up to <see cref="ResponseBytes"/>.</summary>
     public static IReadOnlyList<Body> FirstOf(IEnumerable<Body> bodies, long first)
     {
-        ArgumentNullException.ThrowIfNull(bodies);
         var (kept, bytes, end) = (new SortedList<long, Body>(), 0L, long.MaxValue);
         foreach (var body in bodies)
         {

@@ -78,7 +78,6 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
     /// <summary>Returns the indexes that a leaf erases. If it names a tenant, the entries of others are left out.</summary>
     public async ValueTask<IEnumerable<long>> ReadTargetsAsync(Leaf erasure, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(erasure);
         if (erasure is not { Kind: LeafKind.Erase, NamesTenant: true }) return erasure.Erases;
         var targets = new List<long>();
         foreach (var alike in erasure.Erases.GroupBy(index => index / Tile.FullWidth))

@@ -65,8 +65,6 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <summary>Returns a file if it is valid, and otherwise replaces it with what a function returns; null if that is null.</summary>
     public async Task<byte[]?> CheckFileAsync(string name, Func<byte[], bool> isValid, Func<Task<byte[]?>> fetch, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(isValid);
-        ArgumentNullException.ThrowIfNull(fetch);
         lock (files.Gate)
         {
             cancel.ThrowIfCancellationRequested(); // Under the lock, so that a tree that is obsolete changes nothing.
@@ -93,7 +91,6 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <summary>Records that some bodies are erased, so that they are not fetched again, and removes them.</summary>
     public async Task EraseAsync(TileTree tree, IEnumerable<long> indexes, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(tree);
         foreach (var alike in indexes.GroupBy(index => index / Tile.FullWidth))
         {
             var leaves = await tree.ReadBundleAsync(alike.Key, cancel);
@@ -119,7 +116,6 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <remarks>All later leaves of the tree must have been checked before, because they may be erasures.</remarks>
     public async Task<long> CheckAsync(TileTree trusted, LeafRange range, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(trusted);
         var (tree, incomplete) = (trusted.With(FetchAsync), 0L);
         var (first, last) = (range.First / Tile.FullWidth, Math.Min(tree.Bundles - 1, (range.End - 1) / Tile.FullWidth));
         // All leaves come first, because an erasure follows what it erases.

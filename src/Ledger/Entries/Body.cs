@@ -42,7 +42,6 @@ public readonly record struct Body(long Index, ReadOnlyMemory<byte> Salted)
     /// <summary>Writes the index (8 bytes) and the length (4 bytes), both little-endian, and then the salt and the data.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var head = destination.GetSpan(HeadLength);
         BinaryPrimitives.WriteInt64LittleEndian(head, Index);
         BinaryPrimitives.WriteInt32LittleEndian(head[sizeof(long)..], Salted.Length);

@@ -149,7 +149,6 @@ public sealed class ContentSplitter
     /// <remarks>The result can refer to the bytes of the parts.</remarks>
     public IReadOnlyList<ChannelContent> Split(params IReadOnlyList<BatchPart> parts)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         var (channels, valid, events) = (new SortedSet<string>(StringComparer.Ordinal), new List<BatchPart>(), 0);
         foreach (var part in parts)
         {

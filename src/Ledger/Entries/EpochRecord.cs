@@ -27,7 +27,6 @@ public sealed record EpochRecord(string Domain, uint Epoch, int F, IReadOnlyList
     /// <summary>Returns the record of a description.</summary>
     public static EpochRecord Of(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         return new(domain.Name, domain.Epoch, domain.Quorums.Faults,
         [
             .. domain.Replicas.Concat(domain.Edges).Select(node => Member(node.Id, YamlMap.Word(node.Role), node.EndToEndKeys.Signature)),

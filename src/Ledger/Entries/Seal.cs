@@ -78,18 +78,12 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
         ChannelContent.SaltOf((NewSalts is not null && NewSalts.TryGetValue(channel, out var salt) ? salt : Salt).Span, channel);
 
     /// <summary>Returns the commitment to the content of one of its channels.</summary>
-    public SealedChannel Commit(ChannelContent content)
-    {
-        ArgumentNullException.ThrowIfNull(content);
-        return new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel), IsStriped));
-    }
+    public SealedChannel Commit(ChannelContent content) =>
+        new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel), IsStriped));
 
     /// <summary>Returns the commitment to the content of one of its channels, if it <see cref="IsStriped"/>.</summary>
-    public SealedChannel Commit(StripedContent content)
-    {
-        ArgumentNullException.ThrowIfNull(content);
-        return new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel)));
-    }
+    public SealedChannel Commit(StripedContent content) =>
+        new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel)));
 
     /// <summary>Returns whether some content is exactly what the cores ordered for its channel.</summary>
     public bool Matches(ChannelContent content) => Channels.Contains(Commit(content));

@@ -14,7 +14,6 @@ public static class CopyReader
     public static async Task<(Checkpoint Checkpoint, LedgerReader Reader)> OpenAsync(
         string directory, Func<string, Policy> policyOf, Action<string, string> onFalseData, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(policyOf);
         var files = new LedgerFiles(directory);
         var path = files.PathOf(HolderCopy.CheckpointName);
         var note = files.Read(HolderCopy.CheckpointName)
@@ -38,8 +37,6 @@ public static class CopyReader
     public static async Task<(Proof Proof, long Unread)> ProveAsync(
         Checkpoint checkpoint, LedgerReader reader, string kind, string id, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(checkpoint);
-        ArgumentNullException.ThrowIfNull(reader);
         var (erased, unread, found, full) = (new HashSet<long>(), 0L, (LedgerEntry?)null, (string?)null);
         await foreach (var entry in reader.ReadBackwardAsync(leaf => leaf.Kind == kind || leaf.Kind == LeafKind.Erase, cancel))
         {

@@ -108,7 +108,6 @@ public sealed class Holder
     /// <exception cref="LedgerGapException">It lacks signatures, or the cores do not provide its tiles.</exception>
     public async Task<bool> FollowAsync(Checkpoint offered, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(offered);
         var (own, policy) = (Checkpoint, DomainPolicy.TextOf(_domain, offered.Head.Origin));
         if (Policy.Parse(policy).Check(offered) is { } error) throw new LedgerGapException(error);
         if (own?.Head == offered.Head) return Synced(false);

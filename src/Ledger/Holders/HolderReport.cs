@@ -41,7 +41,6 @@ public sealed record HolderReport(
     /// <summary>Reads what <see cref="Sign"/> wrote; null unless it is well-formed and signed by a holder of the domain.</summary>
     public static HolderReport? Open(string text, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (text.Length > BytesMax || text.Split('\n') is not [var json, var encoded, ""]) return null;
         try
         {
@@ -63,7 +62,6 @@ public sealed record HolderReport(
     /// <summary>Returns one line of JSON, and one with its signature in base64.</summary>
     public string Sign(DomainDescription domain, Key secret)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var json = JsonSerializer.Serialize(this, Json);
         return $"{json}\n{Convert.ToBase64String(SignatureAlgorithm.Ed25519.Sign(secret, MessageOf(domain, json)))}\n";
     }
@@ -96,7 +94,6 @@ public static class Endorsements
     /// <param name="policy">Limits the cosignatures to those that it knows; null for all.</param>
     public static IEnumerable<Checkpoint> Covering(Proof proof, IEnumerable<HolderReport> reports, DomainDescription domain, Policy? policy)
     {
-        ArgumentNullException.ThrowIfNull(proof);
         var own = proof.Checkpoint.Head;
         return reports.SelectMany(report => report.Verified(domain, head => head.Origin == own.Origin && head.Size > proof.Index))
             .GroupBy(one => one.Head)

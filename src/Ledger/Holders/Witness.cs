@@ -34,7 +34,6 @@ public sealed class Witness(NoteKey key, Uri prefix)
     /// <summary>Reads <c>KEY@URL</c>; null if it is malformed.</summary>
     public static Witness? Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         return text.LastIndexOf("@http", StringComparison.Ordinal) is > 0 and var at && ParseKey(text[..at]) is { } parsed
             && Uri.TryCreate(text[(at + 1)..].TrimEnd('/') + "/", UriKind.Absolute, out var url)
             && url is { Scheme: "http" or "https", Query: "", Fragment: "" }

@@ -39,7 +39,6 @@ public sealed record Checkpoint(TreeHead Head, IReadOnlyList<NoteSignature> Sign
     /// <summary>Reads a note; null if it is malformed.</summary>
     public static Checkpoint? Parse(string note)
     {
-        ArgumentNullException.ThrowIfNull(note);
         var end = note.IndexOf("\n\n", StringComparison.Ordinal) + 1;
         if (end == 0 || end + 1 == note.Length || !note.EndsWith('\n') || TreeHead.Parse(note[..end]) is not { } head) return null;
         var lines = note[(end + 1)..^1].Split('\n', SignaturesMax); // Surplus lines make the last one malformed.

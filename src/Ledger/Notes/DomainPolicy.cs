@@ -17,18 +17,12 @@ public static class DomainPolicy
     internal const string EpochMark = "with the cores of epoch ", CoreGroup = "Cores";
 
     /// <summary>Returns the holders of a domain.</summary>
-    public static IReadOnlyList<DomainOperator> HoldersOf(DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return [.. domain.Operators.Where(one => one.Role == OperatorRole.Holder)];
-    }
+    public static IReadOnlyList<DomainOperator> HoldersOf(DomainDescription domain) =>
+        [.. domain.Operators.Where(one => one.Role == OperatorRole.Holder)];
 
     /// <summary>Returns the key with which a core or a holder cosigns.</summary>
-    public static NoteKey CosignerKey(DomainDescription domain, string id, PublicKey key)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return new($"{NamePrefix}{domain.Name}/{id}", NoteKeyType.Cosigner, key);
-    }
+    public static NoteKey CosignerKey(DomainDescription domain, string id, PublicKey key) =>
+        new($"{NamePrefix}{domain.Name}/{id}", NoteKeyType.Cosigner, key);
 
     /// <summary>Returns a checkpoint with the log signature and the cosignature of a core or a holder.</summary>
     public static Checkpoint Sign(DomainDescription domain, string id, Key secret, TreeHead head, DateTimeOffset time) =>
@@ -51,9 +45,6 @@ public static class DomainPolicy
     public static string TextOf(
         DomainDescription domain, string origin, IReadOnlyList<DomainOperator> holders, IReadOnlyList<NoteKey> witnesses)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(holders);
-        ArgumentNullException.ThrowIfNull(witnesses);
         List<string> lines = [Invariant($"# Ledger of the Massif domain {domain.Name}, {EpochMark}{domain.Epoch}.")];
         lines.AddRange(domain.Replicas.Select(core => $"log {new NoteKey(origin, NoteKeyType.Log, core.EndToEndKeys.Signature)}"));
         var groups = new List<string>();

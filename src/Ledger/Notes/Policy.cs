@@ -32,7 +32,6 @@ public sealed class Policy
     /// <exception cref="FormatException">It is invalid; the message names the line.</exception>
     public static Policy Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var (policy, number) = (new Policy(), 0);
         foreach (var line in text.Split(["\r\n", "\n", "\r"], StringSplitOptions.None))
         {

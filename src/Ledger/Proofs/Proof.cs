@@ -77,7 +77,6 @@ public sealed record Proof(ProofData Data, long Index, IReadOnlyList<Digest> Pat
     /// <exception cref="FormatException">It is malformed; the message says where.</exception>
     public static Proof Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var parts = (text.Replace("\r\n", "\n", StringComparison.Ordinal).TrimEnd('\n') + "\n").Split("\n\n", 2);
         var lines = parts[0].Split('\n');
         if (lines[0] != Header) throw new FormatException($"the first line is not {Header}");

@@ -29,8 +29,6 @@ public static class ProofVerifier
     /// <exception cref="FormatException">It is not valid; the message says why.</exception>
     public static ProvenEntry Verify(Proof proof, Policy policy)
     {
-        ArgumentNullException.ThrowIfNull(proof);
-        ArgumentNullException.ThrowIfNull(policy);
         var (data, head) = (proof.Data, proof.Checkpoint.Head);
         if (proof.CheckSignatures(policy) is { } error) throw new FormatException(error);
         var bytes = Encoding.UTF8.GetBytes(data.Leaf);

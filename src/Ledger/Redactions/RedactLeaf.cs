@@ -21,7 +21,6 @@ public sealed record RedactLeaf(long Index, Leaf Leaf)
     /// <summary>Returns the fields of a leaf whose body has the <see cref="Redaction.Line"/> of each redaction.</summary>
     public static IReadOnlyList<string> FieldsOf(long erasure, long? previous, DomainTenant tenant, ReadOnlySpan<byte> body)
     {
-        ArgumentNullException.ThrowIfNull(tenant);
         var link = previous is null ? "-" : Invariant($"{previous}");
         return Leaf.FieldsOf(tenant.Name, [.. Seal.FieldsOf((ulong)erasure, body), link, Invariant($"{tenant.Number}")]);
     }

@@ -54,7 +54,6 @@ public sealed record Redaction(ulong Position, string Channel, ImmutableArray<us
     /// <summary>Reads a <see cref="Line"/>; null for anything else.</summary>
     public static Redaction? Parse(string line)
     {
-        ArgumentNullException.ThrowIfNull(line);
         if (line.TrimEnd('\n').Split(' ', 2) is not [var head, var item]) return null;
         if (head.Split(';') is not [var channel, var list, .. var commitment] || EventIndexes.Parse(list) is not { } indexes) return null;
         try
@@ -78,7 +77,6 @@ public sealed record Redaction(ulong Position, string Channel, ImmutableArray<us
     /// <remarks>The salt is new, so that the proof of a remaining event cannot be tested against the old digest.</remarks>
     public Redaction CommitTo(SealedBatch current, ChannelContent? remaining)
     {
-        ArgumentNullException.ThrowIfNull(current);
         var old = current.Channels.First(one => one.Channel == Channel).Digest;
         var seed = SHA256.HashData([.. Encoding.ASCII.GetBytes(LeafKind.Redact), .. current.SaltOf(Channel)]);
         var salted = current with { Salt = seed.AsMemory(0, Body.SaltLength), NewSalts = null };

@@ -42,7 +42,6 @@ public sealed class Redactions
     /// <exception cref="LedgerGapException">A tile or a body is not available.</exception>
     public static async Task<Redactions> ReadAllAsync(LedgerReader reader, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var newest = await reader.ReadBackwardAsync(leaf => leaf.Kind == LeafKind.Redact, cancel).FirstOrDefaultAsync(cancel);
         return await Empty.ReadAsync(reader, newest?.Index, cancel);
     }
@@ -60,7 +59,6 @@ public sealed class Redactions
     public async Task<Redactions> ReadAsync(
         LedgerReader reader, long? last, Func<Redaction, bool> isObsolete, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var (next, newer) = (last, new Stack<long>());
         while (next is { } index && index != Last)
         {
@@ -136,7 +134,6 @@ public sealed class Redactions
     /// <summary>Returns the item of a seal as it is after its redactions; null if one of them has no digest.</summary>
     public SealedBatch? Current(SealedBatch item)
     {
-        ArgumentNullException.ThrowIfNull(item);
         foreach (var one in At(item.Position))
         {
             if (one is not { Replaces: not null, Batch: { } batch }) return null;

@@ -16,7 +16,6 @@ public static class Base64Text
     /// <summary>Decodes a text; null if it is not canonical base64.</summary>
     public static byte[]? ToBytes(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var bytes = new byte[text.Length / 4 * 3];
         return Convert.TryFromBase64String(text, bytes, out var length) && Convert.ToBase64String(bytes, 0, length) == text
             ? bytes[..length]

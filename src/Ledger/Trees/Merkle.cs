@@ -71,7 +71,6 @@ public static class Merkle
     /// <summary>Returns the root to which an inclusion proof leads; null if the proof does not fit the index and size.</summary>
     public static Digest? RootFrom(Digest leaf, long index, long size, IReadOnlyList<Digest> path)
     {
-        ArgumentNullException.ThrowIfNull(path);
         if (index < 0 || index >= size) return null;
         var ranges = InclusionRanges(index, size);
         if (ranges.Count != path.Count) return null;

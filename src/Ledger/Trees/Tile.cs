@@ -51,7 +51,6 @@ public readonly record struct Tile(int Level, long Index, int Width = Tile.FullW
     /// <summary>Reads a <see cref="Path"/>; null for anything else.</summary>
     public static Tile? Parse(string path)
     {
-        ArgumentNullException.ThrowIfNull(path);
         var parts = path.Split(".p/", 2);
         if (parts[0].Split('/', 3) is not ["tile", var name, var elements]) return null;
         var digits = string.Concat(elements.Where(char.IsAsciiDigit));
@@ -78,7 +77,6 @@ public readonly record struct Tile(int Level, long Index, int Width = Tile.FullW
     /// <summary>Returns the contents of an entry bundle.</summary>
     public static byte[] Write(IReadOnlyList<byte[]> leaves)
     {
-        ArgumentNullException.ThrowIfNull(leaves);
         var bytes = new byte[leaves.Sum(leaf => sizeof(ushort) + leaf.Length)];
         var rest = bytes.AsSpan();
         foreach (var leaf in leaves)
@@ -121,7 +119,6 @@ public readonly record struct Tile(int Level, long Index, int Width = Tile.FullW
     /// <summary>Returns the contents of this tile from those of the same tile in a later tree; null if they are too short.</summary>
     public byte[]? Narrow(byte[] wider)
     {
-        ArgumentNullException.ThrowIfNull(wider);
         if (Level != Entries) return wider.Length >= Width * Digest.Length ? wider[..(Width * Digest.Length)] : null;
         return LeavesOf(wider) is { } leaves && leaves.Count >= Width ? Write([.. leaves.Take(Width)]) : null;
     }

@@ -17,11 +17,8 @@ public sealed class TileTree
     private readonly ConcurrentDictionary<Tile, byte[]> _upper = new();
 
     /// <summary>Creates the tree of a trusted edge, which may grow afterward.</summary>
-    public TileTree(string origin, TreeEdge edge, TileFetch fetch)
-    {
-        ArgumentNullException.ThrowIfNull(edge);
+    public TileTree(string origin, TreeEdge edge, TileFetch fetch) =>
         (Head, PartialTiles, _fetch) = (new(origin, edge.Size, edge.ComputeRoot()), edge.Tiles(), fetch);
-    }
 
     private TileTree(TileTree other, TileFetch fetch) => (Head, PartialTiles, _fetch) = (other.Head, other.PartialTiles, fetch);
 
@@ -74,7 +71,6 @@ public sealed class TileTree
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
     public async Task<IReadOnlyList<Digest>> PathAsync(IReadOnlyList<LeafRange> ranges, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(ranges);
         var hashes = new List<Digest>();
         foreach (var range in ranges) hashes.Add(await HashAsync(range, cancel));
         return hashes;

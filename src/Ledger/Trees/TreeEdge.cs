@@ -17,7 +17,6 @@ public sealed class TreeEdge
     /// <summary>Creates an edge from its tiles; null if one is missing or malformed. Level 0 is derived from the entry bundle.</summary>
     public static TreeEdge? From(long size, Func<Tile, byte[]?> read)
     {
-        ArgumentNullException.ThrowIfNull(read);
         var edge = new TreeEdge { Size = size };
         foreach (var tile in Tile.PartialOf(size).Where(tile => tile.Level != 0))
         {
@@ -83,7 +82,6 @@ public sealed class TreeEdge
     /// <summary>Writes the size and the tiles, from the top down.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), Size);
         destination.Advance(sizeof(long));
         foreach (var tile in Tile.PartialOf(Size).Where(tile => tile.Level != 0).Reverse()) destination.Write(BytesOf(tile));

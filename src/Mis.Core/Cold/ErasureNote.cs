@@ -21,8 +21,6 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
     public static async Task<ErasureNote> ReadAsync(
         LedgerReader reader, IGrouping<long, Redaction> leaf, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
-        ArgumentNullException.ThrowIfNull(leaf);
         if (leaf.Key >= reader.Tree.Head.Size)
             throw new LedgerGapException("the copy of the ledger does not have the redaction yet");
         var time = DateTimeOffset.FromUnixTimeSeconds((await reader.ReadLeafAsync(leaf.Key, cancel)).Time / 1_000_000_000);
@@ -52,7 +50,6 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
     /// <summary>Returns a core's public key, its signature and the text.</summary>
     public string Sign(string domain, Key key)
     {
-        ArgumentNullException.ThrowIfNull(key);
         var text = ToText();
         return $"{ColdSigning.TextOf(key.PublicKey)} {BackupSignatures.Erasure.Sign(key, domain, text)} {text}";
     }

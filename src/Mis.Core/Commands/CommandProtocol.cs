@@ -31,8 +31,6 @@ public sealed class CommandProtocol : IProtocol
     /// <summary>Makes the protocol of one replica.</summary>
     public CommandProtocol(IKernel kernel, ReplicatedState state)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(state);
         (_kernel, _state, _path) = (kernel, state, kernel.Self.Index);
         _onQuestion = kernel.VerdictsOn("command_question");
         _sent = kernel.Parts.Counters.Of("massif_command_states_sent_total");
@@ -118,11 +116,8 @@ public sealed class CommandProtocol : IProtocol
     }
 
     /// <inheritdoc />
-    public void AddTo(MemoryBound bound)
-    {
-        ArgumentNullException.ThrowIfNull(bound);
+    public void AddTo(MemoryBound bound) =>
         bound.Add("changes of commands to edges", _kernel.Parts.Domain.Edges.Count, (long)TargetsMax * EdgeCommand.TargetBytesMax);
-    }
 
     private void OnChanged(NewEdgeState change)
     {

@@ -37,7 +37,6 @@ public sealed class OutputProtocol : IProtocol
     /// <param name="read">Returns the packed payload of an ordered batch; null when it is not here any more.</param>
     public OutputProtocol(IKernel kernel, Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
         (_kernel, _feed, _read) = (kernel, feed, read);
         Entries = new(feed, read, kernel.Parts.Domain.FeatureLevel);
         (_onAck, _onQuestion) = (kernel.VerdictsOn("output_ack"), kernel.VerdictsOn("output_question"));
@@ -143,7 +142,6 @@ public sealed class OutputProtocol : IProtocol
     /// <inheritdoc />
     public void AddTo(Telemetry.MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         if (!_kernel.Parts.Domain.Has(Feature.Erasure)) return;
         const int Carried = OutputBacklog.MaxEntries + RecentEntries.MaxEntries;
         bound.Add("index of the outputs' backlog, with a copy", Carried, OutputBacklog.IndexBytes);

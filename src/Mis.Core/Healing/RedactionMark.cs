@@ -16,7 +16,6 @@ public sealed record RedactionMark(long LedgerSize, long? Last = null)
     public static async Task<(Redactions All, RedactionMark Mark)> ReadAsync(
         LedgerReader reader, RedactionMark? earlier, long size, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var (first, last) = earlier?.LedgerSize <= size ? earlier : new(0);
         await foreach (var (index, leaf) in reader.ReadLeavesAsync(first, cancel).TakeWhile(one => one.Index < size))
             if (leaf.Kind == LeafKind.Redact) last = index;

@@ -82,8 +82,6 @@ public sealed class CoreHost
     public CoreHost(
         ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false, ILedgerStore? ledger = null, Replica? ended = null)
     {
-        ArgumentNullException.ThrowIfNull(parts);
-        ArgumentNullException.ThrowIfNull(rules);
         (_domain, _parts) = (parts.Domain, parts);
         _earlierReasons = ended is null ? [] : parts.Counters.All().Where(IsReason).ToDictionary(one => one.Name, one => one.Value);
         _edges = new(parts.Domain);
@@ -209,7 +207,6 @@ public sealed class CoreHost
     /// </summary>
     public string? Restart(RestartRequest request, DateTimeOffset now = default)
     {
-        ArgumentNullException.ThrowIfNull(request);
         if (request.Decision.Refusal(_domain) is { } refusal) return refusal;
         if (now > request.Decision.Expires) return "the proposal has expired";
         // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.

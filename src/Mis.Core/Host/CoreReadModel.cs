@@ -147,7 +147,6 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public async Task<string?> RestartAsync(RestartRequest request, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(request);
         var refusal = await AskAnyTimeAsync(host => host.Restart(request, TimeProvider.System.GetUtcNow()), cancel);
         if (refusal is null) _restart = request.Decision;
         return refusal;

@@ -18,11 +18,7 @@ public sealed class DeliveredBatches : IApplication
     private readonly Dictionary<StreamIncarnation, IncarnationProgress> _incarnations = [];
 
     /// <summary>Makes one without state.</summary>
-    public DeliveredBatches(DomainDescription domain)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        _domain = domain;
-    }
+    public DeliveredBatches(DomainDescription domain) => _domain = domain;
 
     /// <inheritdoc />
     public string Name => "deliveries";
@@ -54,7 +50,6 @@ public sealed class DeliveredBatches : IApplication
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         foreach (var (incarnation, progress) in _incarnations)
         {
             var entry = destination.GetSpan(EntryLength);

@@ -44,8 +44,6 @@ public sealed class Replica
     public Replica(
         ReplicaParts parts, DeliveredBatches deliveries, ReplicatedState state, Feed feed, in ClockReading now, Replica? ended = null)
     {
-        ArgumentNullException.ThrowIfNull(deliveries);
-        ArgumentNullException.ThrowIfNull(state);
         _state = state;
         if (ended is not null) state.Get<SharedRules>().TakeOver(ended._state.Get<SharedRules>());
         foreach (var tenant in state.AllTenants)

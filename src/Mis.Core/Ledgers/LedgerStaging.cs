@@ -51,7 +51,6 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     /// <inheritdoc />
     public void Begin(string origin, long sealedSize, TreeEdge edge)
     {
-        ArgumentNullException.ThrowIfNull(edge);
         _log.Roll();
         (_seals, _hasErased) = (0, false);
         WriteHead(sealedSize, Encoding.ASCII.GetBytes(origin));

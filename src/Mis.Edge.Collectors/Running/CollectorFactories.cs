@@ -10,11 +10,8 @@ namespace Massif.Mis.Edge.Collectors;
 public static class CollectorFactories
 {
     /// <summary>Creates the input that runs a collector, without opening anything.</summary>
-    public static IInput CreateInput(CollectorOptions options, InputContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new CollectorInput(options, context, () => Create(options, context.Time));
-    }
+    public static IInput CreateInput(CollectorOptions options, InputContext context) =>
+        new CollectorInput(options, context, () => Create(options, context.Time));
 
     /// <summary>Creates a collector. It reads its secrets and connects only in its rounds.</summary>
     internal static ICollector Create(CollectorOptions options, TimeProvider time) => options switch

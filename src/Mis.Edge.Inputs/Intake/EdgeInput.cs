@@ -107,7 +107,6 @@ public readonly record struct EdgeInput(
     /// <summary>Returns the input for a gap.</summary>
     public static EdgeInput OfGap(int input, InputGap gap)
     {
-        ArgumentNullException.ThrowIfNull(gap);
         var known = new MessageFacts { Labels = gap.Place is { } place ? [place] : [] };
         return new(EdgeInputKind.Gap, InputNumber: input, Bytes: Encoding.UTF8.GetBytes(gap.Text), Subject: gap.Action.Text, Known: known);
     }

@@ -71,7 +71,6 @@ public sealed class TcpListenerCollector : IDisposable
     /// <exception cref="ListenerException">The address or the port is not available.</exception>
     public static TcpListenerCollector Bind(TcpListenerOptions options, IInputSink sink, TimeProvider time)
     {
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(options.ListenerId);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(options.ListenerId, ConnectionNumber.InputsMax);
         return new(options, sink, time, Listen(options.EndPoint));

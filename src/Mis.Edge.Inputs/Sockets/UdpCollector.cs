@@ -69,11 +69,8 @@ public sealed class UdpCollector : IDisposable
 
     /// <summary>Opens the socket. From now on the kernel buffers datagrams, and <see cref="RunAsync"/> reads them.</summary>
     /// <exception cref="ListenerException">The address or the port is not available.</exception>
-    public static UdpCollector Bind(UdpListenerOptions options, IInputSink sink)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        return new(options, sink, Open(options.EndPoint, options.ReceiveBufferBytes));
-    }
+    public static UdpCollector Bind(UdpListenerOptions options, IInputSink sink) =>
+        new(options, sink, Open(options.EndPoint, options.ReceiveBufferBytes));
 
     /// <summary>Opens the socket again after <see cref="RunAsync"/> has ended. The counters continue.</summary>
     /// <exception cref="ListenerException">The address or the port is not available.</exception>

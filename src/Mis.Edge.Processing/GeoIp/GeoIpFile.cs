@@ -31,7 +31,6 @@ public sealed class GeoIpFile(string path) : IDisposable
     /// <summary>Loads files for a short-lived command, and returns their errors as those of a <c>node.yaml</c>.</summary>
     public static IReadOnlyList<ConfigError> LoadAll(IEnumerable<GeoIpFile> files, string nodeFile)
     {
-        ArgumentNullException.ThrowIfNull(files);
         var errors = new ConfigErrors();
         foreach (var file in files)
         {

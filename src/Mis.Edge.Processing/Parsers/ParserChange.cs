@@ -43,12 +43,7 @@ public sealed record ParserChange
     public bool IsEmpty { get; }
 
     /// <summary>Compares the parsers of an edge with those that replace them.</summary>
-    public static ParserChange Of(ParserSet before, ParserSet after)
-    {
-        ArgumentNullException.ThrowIfNull(before);
-        ArgumentNullException.ThrowIfNull(after);
-        return new(before, after);
-    }
+    public static ParserChange Of(ParserSet before, ParserSet after) => new(before, after);
 
     private static Dictionary<string, ParserOfFile> ByName(ParserSet set) =>
         set.Files.ToDictionary(one => one.Parser.Name!.Text, StringComparer.Ordinal);

@@ -14,7 +14,6 @@ public sealed record ParserDirectory(string Path, IReadOnlyList<(string Path, st
     /// <summary>Looks at the directory. If that is impossible, returns null, and <paramref name="errors"/> has the reason.</summary>
     public static ParserDirectory? Look(string path, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         try
         {
             var files = Directory.GetFiles(path, "*.yaml").Concat(Directory.GetFiles(path, "*" + PluginEnd))

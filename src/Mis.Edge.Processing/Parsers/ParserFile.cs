@@ -68,8 +68,6 @@ public static class ParserFile
     /// <param name="errors">Gets the mistakes.</param>
     public static void Check(ParserOfFile parser, EventTranslator all, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(parser);
-        ArgumentNullException.ThrowIfNull(errors);
         foreach (var (line, example) in parser.Examples)
             foreach (var difference in example.Check(all, parser.Parser.Name!)) errors.Add(parser.File, line, "examples", difference);
     }

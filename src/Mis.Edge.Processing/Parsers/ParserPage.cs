@@ -14,7 +14,6 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
     /// <summary>Returns the answer for a set.</summary>
     public static ParserPage Of(ParserSet parsers, IReadOnlyList<string> refused)
     {
-        ArgumentNullException.ThrowIfNull(parsers);
         var code = ParserSet.InCode.Select(one => new ParserEntry(one.Parser.Name!.Text, one.Parser.Version, one.Dataset.Text, ""));
         var entries = parsers.Files.Select(one => new ParserEntry(one.Parser.Name!.Text, one.Parser.Version, one.Dataset.Text, one.File));
         return new([.. code, .. entries], refused);

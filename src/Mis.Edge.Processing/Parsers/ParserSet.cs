@@ -46,7 +46,6 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     /// <param name="last">The set before; files that are as they were are not read again.</param>
     public static ParserSet? Load(string directory, ConfigErrors errors, ParserSet? last = null)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         return ParserDirectory.Look(directory, errors) is { } files && Load(files.Stamps, errors, last) is { } set
             ? set with { Directory = files }
             : null;

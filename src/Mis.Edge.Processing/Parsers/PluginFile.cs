@@ -9,7 +9,6 @@ public static class PluginFile
     /// <summary>Reads a file. If it is no plug-in, returns null, and <paramref name="errors"/> has the reason.</summary>
     public static ParserOfFile? Load(string path, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         try
         {
             if (new FileInfo(path) is { Length: <= YamlDocument.FileBytesMax }) return Parse(path, File.ReadAllText(path), errors);
@@ -29,7 +28,6 @@ public static class PluginFile
     /// <param name="errors">Gets the mistake.</param>
     public static ParserOfFile? Parse(string path, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         if (OssimPlugin.Read(Path.GetFileNameWithoutExtension(path), text, out var error) is not { } plugin)
         {
             errors.Add(path, error!.Line, "", error.Reason);

@@ -11,7 +11,6 @@ public static class UnreachedMessages
     /// <summary>Returns a warning for each such entry of a file whose examples are right.</summary>
     public static IEnumerable<ConfigError> Of(ParserOfFile file)
     {
-        ArgumentNullException.ThrowIfNull(file);
         var extended = file.Parser.Parser as ExtendedParser;
         if ((extended?.Messages ?? file.Parser.Parser) is not DefinedParser parser) return [];
         var recorder = new Recorder(parser);

@@ -40,8 +40,6 @@ public sealed class EventPipeline
     /// <summary>Creates the steps with empty states.</summary>
     public EventPipeline(IReadOnlyList<StepOptions> steps, Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(steps);
-        ArgumentNullException.ThrowIfNull(counters);
         _stages = [.. steps.Select((step, index) => Stage.Of(index + 1, step, counters))];
         _local = steps.Count;
     }
@@ -106,7 +104,6 @@ public sealed class EventPipeline
     /// <summary>Returns whether no step keeps an event from before the first call with this mark. Later ones do not delay it.</summary>
     public bool HasPassed(PipelineMark mark)
     {
-        ArgumentNullException.ThrowIfNull(mark);
         // A later step can keep what an earlier one releases, so it is asked only then.
         for (; mark.Stage < _stages.Length; (mark.Stage, mark.Until) = (mark.Stage + 1, null))
         {

@@ -41,7 +41,6 @@ public static class PipelineSteps
     /// <summary>Reads steps that follow the local ones, and share the room for labels and tags with them.</summary>
     internal static IReadOnlyList<StepOptions> Read(YamlMap section, IReadOnlyList<StepOptions> local, Func<YamlMap, Pseudonyms?> key)
     {
-        ArgumentNullException.ThrowIfNull(section);
         var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
         var before = local.Select(step => step.Create()).ToList();
         var hasGeoIp = before.Exists(step => step is GeoIpStep);

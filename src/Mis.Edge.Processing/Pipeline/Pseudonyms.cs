@@ -100,7 +100,6 @@ public sealed class Pseudonyms
     /// <remarks>Every address is a pseudonym of another one, so for addresses a wrong key gives a wrong address.</remarks>
     public bool TryReveal(string pseudonym, [NotNullWhen(true)] out string? value)
     {
-        ArgumentNullException.ThrowIfNull(pseudonym);
         value = null;
         if (IpAddress.TryParse(pseudonym, out var address))
         {

@@ -39,8 +39,6 @@ public sealed class EdgeProbes
     public EdgeProbes(
         IReadOnlyList<ProbeOfFile> probes, IReadOnlyList<StepOptions> pipeline, string edge, Counters counters, int parts = 1)
     {
-        ArgumentNullException.ThrowIfNull(probes);
-        ArgumentNullException.ThrowIfNull(counters);
         _probes = [.. probes.Select(one => new RunningProbe(one.Probe, counters, parts))];
         _alert = new(edge);
         _show = Show;
@@ -80,7 +78,6 @@ public sealed class EdgeProbes
     /// <summary>Processes one event of an input that is encoded already, with its view.</summary>
     public void Take(EncodedEvent one, in EventView view, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(one);
         var header = Header.Of(one, view);
         if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, view);
         if (probes.Length == 0) return;

@@ -24,7 +24,6 @@ public sealed record ProbeExample(
     /// <summary>Reads an entry of the list <c>examples</c>.</summary>
     public static ProbeExample Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var lines = new List<string>();
         foreach (var item in map.List("lines", 1, LinesMax))
         {
@@ -41,8 +40,6 @@ public sealed record ProbeExample(
     /// <summary>Returns each difference in one line; empty if the probe does what the example says.</summary>
     public IReadOnlyList<string> Check(ProbeOfFile probe, EventTranslator translator)
     {
-        ArgumentNullException.ThrowIfNull(probe);
-        ArgumentNullException.ThrowIfNull(translator);
         var probes = new EdgeProbes([probe], [], "edge", new Counters());
         var (draft, found, now) = (new EventDraft(), new List<EncodedEvent>(), 0L);
         foreach (var line in Lines)

@@ -20,7 +20,6 @@ public static class ProbeSet
     /// <param name="parsers">The parsers of the edge, with which the examples are checked; null for those of the program.</param>
     public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, ParserSet? parsers)
     {
-        ArgumentNullException.ThrowIfNull(section);
         var (probes, own, errors) = (new List<ProbeOfFile>(), new List<ProbeOfFile>(), new ConfigErrors());
         foreach (var item in section.List("probes", 0, ItemsMax))
         {
@@ -53,8 +52,6 @@ public static class ProbeSet
     /// <summary>Checks the examples of a probe. Every difference becomes a mistake at the line of its example.</summary>
     public static void Check(ProbeOfFile probe, EventTranslator translator, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(probe);
-        ArgumentNullException.ThrowIfNull(errors);
         foreach (var example in probe.Examples)
             foreach (var difference in example.Check(probe, translator)) errors.Add(probe.File, example.Line, "examples", difference);
     }

@@ -38,7 +38,6 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
     /// <summary>Returns whether secrets may be sent to an address.</summary>
     public static bool IsSafe(Uri url)
     {
-        ArgumentNullException.ThrowIfNull(url);
         var isLoopback = url.Host == "localhost" || (IPAddress.TryParse(url.DnsSafeHost, out var address) && IPAddress.IsLoopback(address));
         return url.UserInfo.Length == 0 && (url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && isLoopback));
     }
@@ -46,7 +45,6 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
     /// <summary>Reads the address of a service; null if it is missing or wrong.</summary>
     public static Uri? ReadUrl(YamlMap entry, string key, bool required = true)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         if (entry.Value(key, text => text, UrlForm, required) is not { } text) return null;
         if (Uri.TryCreate(text, UriKind.Absolute, out var url) && IsSafe(url)) return url;
 
@@ -61,7 +59,6 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
     /// </summary>
     public static string? ReadPath(YamlMap entry, string key, bool required = true)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var directory = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";
         return entry.Value(
             key, text => text.Length == 0 || text.Contains('\0') ? null : Path.GetFullPath(text, directory), "a file", required);

@@ -48,7 +48,6 @@ public sealed record S3CollectorOptions(string Name, string Bucket) : CollectorO
     /// <summary>Reads the keys of this type.</summary>
     public static S3CollectorOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var bucket = entry.Value("bucket", S3Syntax.BucketOf, "the name of a bucket: 3 to 63 characters of a-z, 0-9, '.' and '-'");
         var usual = new S3CollectorOptions(name, bucket ?? "");
         var endpoint = ReadUrl(entry, "endpoint", required: false);

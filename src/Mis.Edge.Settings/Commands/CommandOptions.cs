@@ -58,7 +58,6 @@ public sealed record CommandOptions
     /// <param name="kinds">The kinds of enforcers.</param>
     public static CommandOptions Read(YamlMap? section, IReadOnlyList<EnforcerKind> kinds)
     {
-        ArgumentNullException.ThrowIfNull(kinds);
         if (section is null) return Default;
         var options = new CommandOptions
         {

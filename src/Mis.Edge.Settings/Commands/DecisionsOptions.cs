@@ -24,7 +24,6 @@ public sealed record DecisionsOptions(IPEndPoint Address, string KeyFile) : Enfo
     /// <summary>Reads the map, and checks the files that exist.</summary>
     public static DecisionsOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var address = map.Listen("listen", new(IPAddress.Loopback, DefaultPort));
         var directory = Path.GetDirectoryName(Path.GetFullPath(map.File)) ?? "/";
         var keys = Path.GetFullPath(map.Text("api_keys", ComponentKeyFile.DefaultName), directory);

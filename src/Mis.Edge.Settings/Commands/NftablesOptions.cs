@@ -28,7 +28,6 @@ public sealed partial record NftablesOptions() : EnforcerOptions("nftables")
     /// <summary>Reads <c>edge.commands.nftables</c>.</summary>
     public static NftablesOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var hooks = map.Values<NftablesHook>("hooks", Hook, "input, forward", map.Has("hooks") ? 1 : 0, 2);
         // Another name could be that of the firewall of this machine, whose rules would be removed.
         var options = new NftablesOptions { Table = map.Text("table", "massif", IsTable(), TableForm) };

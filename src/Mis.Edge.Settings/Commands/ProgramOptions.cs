@@ -34,7 +34,6 @@ public sealed partial record ProgramOptions(string Name, string Run, string Sha2
     /// <summary>Reads an entry of <c>edge.commands.programs</c>.</summary>
     public static ProgramOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var (run, hash) = ReadProgram(map);
         var suspends = map.Has("suspend") || map.Has("resume");
         var blocks = !suspends || map.Has("block") || map.Has("unblock");

@@ -18,16 +18,11 @@ public sealed class AllowedSenders
 
     /// <summary>Reads networks (10.1.0.0/16, 2001:db8::/32) and single addresses (192.0.2.7).</summary>
     /// <exception cref="FormatException">An entry is neither of them; the message names it and the reason.</exception>
-    public static AllowedSenders Parse(IEnumerable<string> networks)
-    {
-        ArgumentNullException.ThrowIfNull(networks);
-        return new([.. networks.Select(ParseOne)]);
-    }
+    public static AllowedSenders Parse(IEnumerable<string> networks) => new([.. networks.Select(ParseOne)]);
 
     /// <summary>Reads a list of networks and addresses from a configuration. If the key is missing, everyone may send.</summary>
     public static AllowedSenders Read(YamlMap map, string key)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var isGiven = map.Has(key);
         var networks = map.Values(key, Network, "a network such as 10.0.0.0/8, or one address", min: isGiven ? 1 : 0, max: 256);
         return isGiven ? new([.. networks]) : Everyone;

@@ -15,7 +15,6 @@ public sealed record BeatsOptions(string Name, IPEndPoint Address) : StreamOptio
     /// <summary>Reads an entry of <c>edge.beats</c>.</summary>
     public static BeatsOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var options = (BeatsOptions)new BeatsOptions(name, entry.Listen("address")).ReadCommon(entry);
         return options with { Tls = TlsFiles.Read(entry, required: false) };
     }

@@ -25,7 +25,6 @@ public sealed record CollectionOptions(string Name, string Run, string Sha256) :
     /// <summary>Reads an entry of <c>collections</c>.</summary>
     public static CollectionOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var (run, hash) = ProgramOptions.ReadProgram(entry);
         var arguments = entry.List("arguments", 0, ArgumentsMax);
         foreach (var item in arguments.Where(item => item is not YamlScalar)) entry.Error(item, $"is {item.Kind}", "a string");

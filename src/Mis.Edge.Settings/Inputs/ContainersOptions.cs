@@ -48,7 +48,6 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     /// <summary>Reads an entry of <c>edge.containers</c>.</summary>
     public static ContainersOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var options = ReadCommon(name, entry) with
         {
             Socket = Path.GetFullPath(entry.Text("socket", "/run/docker.sock"), Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/"),

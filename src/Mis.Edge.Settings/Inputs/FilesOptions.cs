@@ -42,7 +42,6 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
     /// <summary>Reads an entry of <c>edge.files</c>.</summary>
     public static FilesOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var directory = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";
         return new(name)
         {

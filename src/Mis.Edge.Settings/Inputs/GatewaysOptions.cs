@@ -22,7 +22,6 @@ public sealed record GatewaysOptions(string Name, IPEndPoint Address) : InputOpt
     /// <summary>Reads an entry of <c>edge.gateways</c>.</summary>
     public static GatewaysOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("mode", "is not supported: published messages are always live");
         entry.Refuse("max_message_bytes", "is not supported: published messages are never truncated");
         return new(name, entry.Listen("address")) { Messages = MessageOptions.Read(entry) };

@@ -15,7 +15,6 @@ public sealed record GelfTcpOptions(string Name, IPEndPoint Address) : StreamOpt
     /// <summary>Reads an entry of <c>edge.gelf</c> with the protocol <c>tcp</c>.</summary>
     public static GelfTcpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var options = (GelfTcpOptions)new GelfTcpOptions(name, entry.Listen("address")).ReadCommon(entry);
         return options with { Tls = TlsFiles.Read(entry, required: false) };
     }

@@ -22,7 +22,6 @@ public sealed record GelfUdpOptions(string Name, IPEndPoint Address) : InputOpti
     /// <summary>Reads an entry of <c>edge.gelf</c> with the protocol <c>udp</c>.</summary>
     public static GelfUdpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("max_connections", "does not apply to UDP");
         return new(name, entry.Listen("address"))
         {

@@ -29,7 +29,6 @@ public sealed record HttpOptions(string Name, IPEndPoint Address) : StreamOption
     /// <summary>Reads an entry of <c>edge.http</c>.</summary>
     public static HttpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var options = new HttpOptions(name, entry.Listen("address"))
         {
             Messages = MessageOptions.Read(entry),

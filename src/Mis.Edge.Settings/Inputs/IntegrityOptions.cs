@@ -49,7 +49,6 @@ public sealed record IntegrityOptions(string Name) : InputOptions(Name)
     /// <summary>Reads an entry of <c>edge.integrity</c>.</summary>
     public static IntegrityOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("once", "cannot be used, because each machine has its own files");
         entry.Know(known => known.List("paths", 0, PatternsMax));
         var directory = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";

@@ -26,7 +26,6 @@ public sealed record JournalOptions(string Name) : InputOptions(Name)
     /// <summary>Reads an entry of <c>edge.journal</c>.</summary>
     public static JournalOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("default_timezone", "is not needed: journal timestamps are in UTC");
         entry.Know(known => known.Text("directory"));
         var file = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";

@@ -62,7 +62,6 @@ public sealed partial record KafkaOptions(string Name, IReadOnlyList<HostPort> S
     /// <summary>Reads an entry of <c>edge.kafka</c>.</summary>
     public static KafkaOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var servers = entry.Values<HostPort>("servers", text => HostPort.TryParse(text, out var one) ? one : null, HostPort.Form, 1, 20);
         var topic = entry.Value("topic", NameOf, NameForm, required: false);
         var topics = entry.Values<TopicName>(

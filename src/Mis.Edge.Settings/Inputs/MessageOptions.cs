@@ -46,7 +46,6 @@ public sealed record MessageOptions
     /// <summary>Reads the optional keys that all inputs have.</summary>
     public static MessageOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var zone = map.Value("default_timezone", TimeZones.Find, TimeZones.AllowedHere, required: false) ?? TimeZoneInfo.Utc;
         var named = zone == TimeZoneInfo.Utc || TimeZones.OffsetOf(zone.Id) is not null ? null : zone;
         var senders = map.Map("timezones", required: false) is { } entries ? ReadSenderZones(entries) : [];

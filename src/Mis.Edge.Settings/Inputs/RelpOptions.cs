@@ -36,7 +36,6 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     /// <summary>Reads an entry of <c>edge.relp</c>.</summary>
     public static RelpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var options = (RelpOptions)new RelpOptions(name, entry.Listen("address")).ReadCommon(entry);
         return options with { Tls = TlsFiles.Read(entry, required: false), RelaysCommands = entry.Flag("commands", false) };
     }
@@ -44,7 +43,6 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     /// <summary>Reads an entry of <c>edge.agents</c>. Each agent has two connections.</summary>
     public static RelpOptions ReadAgents(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var address = entry.Listen(entry.Has("address") ? "address" : "listen");
         var options = new RelpOptions(name, address) { IsForEnrolled = true, RelaysCommands = true, MaxConnections = 10_000 };
         return (RelpOptions)options.ReadCommon(entry);

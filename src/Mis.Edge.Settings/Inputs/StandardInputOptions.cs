@@ -26,7 +26,6 @@ public sealed record StandardInputOptions(string Name) : InputOptions(Name)
     /// <summary>Reads the entry of <c>edge.stdin</c>.</summary>
     public static StandardInputOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         return new(name)
         {
             App = entry.Text("app", ""),

@@ -28,7 +28,6 @@ public abstract record StreamOptions(string Name, IPEndPoint Address) : InputOpt
     /// <summary>Reads the keys that all these listeners have, except those for TLS.</summary>
     protected StreamOptions ReadCommon(YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         return this with
         {
             Messages = MessageOptions.Read(entry),

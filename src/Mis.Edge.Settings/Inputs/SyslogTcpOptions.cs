@@ -17,17 +17,13 @@ public sealed record SyslogTcpOptions(string Name, IPEndPoint Address) : StreamO
     /// <summary>Reads an entry of <c>edge.syslog</c> with the protocol <c>tcp</c>.</summary>
     public static SyslogTcpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         foreach (var key in new[] { "certificate", "key", "client_ca" }) entry.Refuse(key, "requires protocol: tls");
         return ReadBoth(name, entry);
     }
 
     /// <summary>Reads an entry of <c>edge.syslog</c> with the protocol <c>tls</c>.</summary>
-    public static SyslogTcpOptions ReadTls(string name, YamlMap entry)
-    {
-        ArgumentNullException.ThrowIfNull(entry);
-        return ReadBoth(name, entry) with { Tls = TlsFiles.Read(entry, required: true) };
-    }
+    public static SyslogTcpOptions ReadTls(string name, YamlMap entry) =>
+        ReadBoth(name, entry) with { Tls = TlsFiles.Read(entry, required: true) };
 
     /// <inheritdoc />
     public override IMessageFraming NewFraming()

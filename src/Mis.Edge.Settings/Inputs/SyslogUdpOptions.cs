@@ -22,7 +22,6 @@ public sealed record SyslogUdpOptions(string Name, IPEndPoint Address) : InputOp
     /// <summary>Reads an entry of <c>edge.syslog</c>.</summary>
     public static SyslogUdpOptions Read(string name, YamlMap entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("max_connections", "does not apply to UDP");
         return new(name, entry.Listen("address"))
         {

@@ -12,7 +12,6 @@ public sealed record TokenSource(string? Token, string? File)
     /// <summary>Reads <c>KEY</c> or <c>KEY_file</c>, and checks the file. Null if there is neither.</summary>
     public static TokenSource? Read(YamlMap entry, string key = "token")
     {
-        ArgumentNullException.ThrowIfNull(entry);
         var token = entry.Value(key, text => text.Length == 0 ? null : text, "a text", required: false);
         var file = entry.Value($"{key}_file", text => text.Length == 0 ? null : PathOf(entry, text), "a file", required: false);
         if (token is not null && file is not null) entry.Error($"{key}_file", $"cannot be used together with {key}");

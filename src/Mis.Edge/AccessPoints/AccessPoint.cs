@@ -25,7 +25,6 @@ public sealed class AccessPoint
     /// <param name="most">It stops after so many messages, as one does that has no processor in time.</param>
     public void Read(MessageBundle bundle, int most = MessageBundle.MessagesMax)
     {
-        ArgumentNullException.ThrowIfNull(bundle);
         var (read, count, number, receipt) = (0, Math.Min(most, bundle.Count), -1, default(Receipt));
         for (var hasRoom = !bundle.IsTakenBack; read < count && hasRoom;)
         {

@@ -39,11 +39,7 @@ public sealed class FleetLink
         _enrollments.Count < WaitingMax && _enrollments.GetOrAdd(request, Interlocked.Increment(ref _requests)) > 0;
 
     /// <summary>Sends a report to the cores, in place of one that is still waiting. It is compressed on the caller's thread.</summary>
-    public void Report(FleetInventory inventory)
-    {
-        ArgumentNullException.ThrowIfNull(inventory);
-        Volatile.Write(ref _report, inventory.Pack());
-    }
+    public void Report(FleetInventory inventory) => Volatile.Write(ref _report, inventory.Pack());
 
     /// <summary>Gets the unverified descriptions of the last seconds, by the epoch before. A replaced edge has stored none.</summary>
     internal ConcurrentDictionary<uint, byte[]> Descriptions { get; } = [];

@@ -34,7 +34,6 @@ public sealed class PackJob
     /// <param name="packer">The worker's own packer.</param>
     public void Run(BatchPacker packer)
     {
-        ArgumentNullException.ThrowIfNull(packer);
         if (_isAtHost) _result = Pack(packer).ToArray();
         _isOffered = false;
     }

@@ -32,7 +32,6 @@ public sealed class AgentWatch
     /// <summary>Creates a watch that knows no agents.</summary>
     public AgentWatch(Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(counters);
         _watched = counters.Of("massif_agents_watched");
         _unwatched = counters.Of("massif_agent_heartbeats_ignored_total");
     }

@@ -37,7 +37,6 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     /// <param name="withheld">Why the response has no samples; null to include them.</param>
     public static SourcePage Of(SourceWatch watch, Instant now, SamplesWithheld? withheld = SamplesWithheld.NoAccess)
     {
-        ArgumentNullException.ThrowIfNull(watch);
         var (entries, sampled) = (new List<SourceEntry>(), 0);
         var all = watch.Tenants.SelectMany(tenant => tenant.List.All, (tenant, source) => (tenant.Tenant, Source: source));
         foreach (var (tenant, source) in all.OrderByDescending(one => one.Source.LastSeen))

@@ -56,7 +56,6 @@ public sealed class GatewayHost
         GatewayBroker? broker = null,
         IOutputStores? stores = null)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _links, _disk, _writers, _counters) = (domain, self, links, disk, writers, counters);
         (_log, _broker, _stores) = (new(disk), broker, stores);
         _erasures = new(domain, links, _log);
@@ -111,7 +110,6 @@ public sealed class GatewayHost
     /// <summary>Continues in the next epoch. Writers and MQTT clients stay, but all votes of the replicas are dropped.</summary>
     public void ChangeDomain(DomainDescription next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         _domain = next;
         _rollback = new(_log, next.Quorums);
         _erasures.Restart(next);
@@ -131,7 +129,6 @@ public sealed class GatewayHost
     /// <summary>A writer reports.</summary>
     public void OnReport(WriterReport report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         if (!_outputs.TryGetValue(report.Output, out var output) || !output.OnReport(report)) return;
         _log.Append(report.Output, output.Life, output.Progress);
         _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress));

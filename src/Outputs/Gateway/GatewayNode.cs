@@ -47,7 +47,6 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     public static async Task<INode> StartAsync(
         NodeConfig config, NodeSupervisor actors, ILogger logger, Func<NodeConfig, IReportSource>? reports = null)
     {
-        ArgumentNullException.ThrowIfNull(config);
         var node = new GatewayNode(config, actors, logger);
         try
         {

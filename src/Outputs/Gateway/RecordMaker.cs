@@ -84,7 +84,6 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
     /// <summary>Adds the record of a gap.</summary>
     public void Add(OutputGap gap)
     {
-        ArgumentNullException.ThrowIfNull(gap);
         Add(new(gap.Id), gap.Time, gap, static (format, gap, to) => format.Write(to, gap));
         Gaps++;
     }

@@ -17,11 +17,8 @@ public abstract record NotificationOptions(NotificationSettings Settings) : Dest
     public sealed override IOutputFormat Wrap(IOutputFormat format) => new AlarmFormat();
 
     /// <inheritdoc />
-    public sealed override IDestination Create(DestinationContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new NotifyingDestination(Settings, Target, () => CreateTransport(context), context);
-    }
+    public sealed override IDestination Create(DestinationContext context) =>
+        new NotifyingDestination(Settings, Target, () => CreateTransport(context), context);
 
     /// <summary>Makes what brings the messages, without opening anything.</summary>
     internal abstract ITransport CreateTransport(DestinationContext context);

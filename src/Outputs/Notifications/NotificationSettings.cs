@@ -29,7 +29,6 @@ public sealed record NotificationSettings
     /// <summary>Reads the settings.</summary>
     public static NotificationSettings Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         return new()
         {
             Wait = map.Duration("wait", TimeSpan.Zero, TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5)),

@@ -28,8 +28,6 @@ public sealed class Invitation : IAsyncDisposable
         CertificateAuthority authority, HostPort address, (string Role, string Id) guest, TimeSpan validity, TimeProvider time,
         Action<string> onRejected)
     {
-        ArgumentNullException.ThrowIfNull(authority);
-        ArgumentNullException.ThrowIfNull(time);
         (_listener, _time) = (new(authority, address, guest.Id, time, onRejected), time);
         Token = _listener.CreateToken(guest.Role, guest.Id, time.GetUtcNow() + validity);
         _listener.Start((request, stream) => !request.Proves(Token) ? new(Error: JoinListener.Foreign)

@@ -29,11 +29,7 @@ public sealed record JoinToken(
     public static bool IsClient(string role) => role is DomainTrust.OperatorRole or DomainTrust.ConsoleRole;
 
     /// <summary>Returns the pin of a CA certificate.</summary>
-    public static byte[] PinOf(X509Certificate2 authority)
-    {
-        ArgumentNullException.ThrowIfNull(authority);
-        return SHA256.HashData(authority.PublicKey.ExportSubjectPublicKeyInfo());
-    }
+    public static byte[] PinOf(X509Certificate2 authority) => SHA256.HashData(authority.PublicKey.ExportSubjectPublicKeyInfo());
 
     /// <summary>Reads a token. White space is ignored, because mail programs wrap long lines.</summary>
     /// <exception cref="JoinException">It is not a token, or it is mistyped.</exception>
@@ -59,19 +55,12 @@ public sealed record JoinToken(
     }
 
     /// <summary>Returns the proof that whoever sends these public keys knows the secret.</summary>
-    public byte[] Prove(JoinKeys keys)
-    {
-        ArgumentNullException.ThrowIfNull(keys);
-        return Authenticate("massif join 1", keys);
-    }
+    public byte[] Prove(JoinKeys keys) => Authenticate("massif join 1", keys);
 
     /// <summary>Returns the same proof for the keys of a start warden; null if none is offered.</summary>
     /// <remarks>It is separate, because an inviter of 0.3.0 ignores those keys and must accept the first proof.</remarks>
-    public byte[]? ProveStartWarden(JoinKeys keys)
-    {
-        ArgumentNullException.ThrowIfNull(keys);
-        return keys.StartWarden is { } warden ? Authenticate("massif join warden 1", keys, warden) : null;
-    }
+    public byte[]? ProveStartWarden(JoinKeys keys) =>
+        keys.StartWarden is { } warden ? Authenticate("massif join warden 1", keys, warden) : null;
 
     /// <inheritdoc />
     public override string ToString()

@@ -20,7 +20,6 @@ public static class BroadcastMemory
     /// <param name="replicas">The number of replicas.</param>
     public static long BytesOf(in Footprint footprint, BroadcastOptions options, int replicas)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var ring = 8L * System.Numerics.BitOperations.RoundUpToPowerOf2((uint)(2 * options.Window));
         var instance = InstanceBytes + (2L * 2 * replicas * CandidateBytes); // At most 2n digests, in an array that doubles.
         return (footprint.Incarnations * (IncarnationBytes + ring + ((long)replicas * PeerBytes)))

@@ -46,7 +46,6 @@ public sealed class ErasureCoder
     /// <exception cref="ArgumentException">There are not exactly <see cref="Needed"/> different shards of the right length.</exception>
     public void Decode(IReadOnlyList<(int Index, ReadOnlyMemory<byte> Bytes)> shards, Span<byte> message)
     {
-        ArgumentNullException.ThrowIfNull(shards);
         var length = ShardLength(message.Length);
         if (shards.Count != Needed || shards.DistinctBy(shard => shard.Index).Count() != Needed
             || shards.Any(shard => shard.Index < 0 || shard.Index >= Total || shard.Bytes.Length != length))

@@ -43,8 +43,6 @@ public sealed partial class CommandFollower
     public CommandFollower(
         Quorums quorums, uint epoch, CommandState state, IReadOnlyDictionary<ulong, CommandOutcome> ended, ulong question)
     {
-        ArgumentNullException.ThrowIfNull(state);
-        ArgumentNullException.ThrowIfNull(ended);
         (_quorums, _epoch, _clock, _question, State) = (quorums, epoch, new(quorums), question, state);
         _offers = [.. Enumerable.Range(0, quorums.Replicas).Select(_ => new List<CommandOffer>())];
         foreach (var command in state.Commands.Values)
@@ -94,7 +92,6 @@ public sealed partial class CommandFollower
     /// <param name="effects">Gets the effects.</param>
     public void Start(Instant now, long own, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         foreach (var one in _progress.Values) one.IsForOthers = !IsOwn(one.Command);
         foreach (var one in _progress.Values)
             if (one.End is { } outcome) effects.Report(one.Command, outcome, "");
@@ -159,8 +156,6 @@ public sealed partial class CommandFollower
     /// </summary>
     public Verdict OnOffer(ReplicaId from, CommandOffer offer, Instant now, long own, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(offer);
-        ArgumentNullException.ThrowIfNull(effects);
         if (offer.Epoch != _epoch) return offer.Epoch < _epoch ? Verdict.Old : Verdict.Early;
         if (!CommandState.IsAfter(offer.Epoch, offer.Index, State))
             return (offer.Epoch, offer.Index, offer.Digest) == (State.Epoch, State.Index, State.Digest) ? Verdict.Duplicate : Verdict.Old;
@@ -216,7 +211,6 @@ public sealed partial class CommandFollower
     /// </summary>
     public void OnGrown(IEnumerable<ulong> commands)
     {
-        ArgumentNullException.ThrowIfNull(commands);
         foreach (var id in commands)
             if (_progress.TryGetValue(id, out var one) && one.Told is not null)
                 (one.Told, one.WasInForce) = ("it blocks more than before", false);
@@ -227,7 +221,6 @@ public sealed partial class CommandFollower
     /// </summary>
     public void OnFetched(IEnumerable<ulong> commands, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(commands);
         var from = now.PlusMilliseconds(ApplyMs);
         foreach (var id in commands)
         {
@@ -246,8 +239,6 @@ public sealed partial class CommandFollower
     /// <param name="effects">Gets the effects.</param>
     public void OnSettings(IReadOnlyDictionary<ulong, string> failures, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(failures);
-        ArgumentNullException.ThrowIfNull(effects);
         foreach (var one in _progress.Values.Where(one => one is { IsDue: true, NeedsEnforcers: false }))
         {
             if (one.Command.Kind == CommandKind.Collect && !IsStopped) continue; // It is reported when it has run.
@@ -258,7 +249,6 @@ public sealed partial class CommandFollower
     /// <summary>A collection has run. Its command ends whether it succeeded or not (K11).</summary>
     public void OnCollected(ulong command, bool hasSucceeded, string detail, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (_progress.GetValueOrDefault(command) is not { End: null } one) return;
         End(one, hasSucceeded ? CommandOutcome.Completed : CommandOutcome.Refused, detail, effects);
         Plan();
@@ -274,8 +264,6 @@ public sealed partial class CommandFollower
     /// <param name="effects">Gets the effects.</param>
     public void OnEnforced(EnforcedList result, Instant now, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(result);
-        ArgumentNullException.ThrowIfNull(effects);
         var failures = result.Failures;
         AddUnknownLiftings(result);
         foreach (var one in _lifting.Where(one => one.List > 0 && WhyUnfinished(one.Command, one.List, result) is null).ToList())
@@ -317,7 +305,6 @@ public sealed partial class CommandFollower
     /// <summary>Ends the commands whose time is over or that were not confirmed, and asks for news.</summary>
     public void OnDeadline(Instant now, long own, ICommandEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (_next <= now && Advance(now, own, effects)) Enforce(now, effects);
         if (_askAt <= now) Ask(now, effects);
     }

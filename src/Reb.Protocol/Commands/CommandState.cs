@@ -30,11 +30,8 @@ public sealed record CommandState(uint Epoch, long Index, ImmutableSortedDiction
     public Digest Digest => _digest ??= DigestOf(Commands);
 
     /// <summary>Returns whether a state of this epoch and index is newer than another one.</summary>
-    public static bool IsAfter(uint epoch, long index, CommandState other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return epoch > other.Epoch || (epoch == other.Epoch && index > other.Index);
-    }
+    public static bool IsAfter(uint epoch, long index, CommandState other) =>
+        epoch > other.Epoch || (epoch == other.Epoch && index > other.Index);
 
     /// <summary>Returns the state after a change.</summary>
     /// <param name="epoch">Its epoch.</param>
@@ -42,7 +39,6 @@ public sealed record CommandState(uint Epoch, long Index, ImmutableSortedDiction
     /// <param name="change">The change.</param>
     public CommandState With(uint epoch, long index, CommandChange change)
     {
-        ArgumentNullException.ThrowIfNull(change);
         var commands = (change.IsWhole ? None : Commands).ToBuilder();
         foreach (var target in change.Removed) commands.Remove(target);
         foreach (var command in change.Changed) commands[command.Target] = command;
@@ -72,16 +68,11 @@ public sealed record CommandChange(bool IsWhole, IReadOnlyList<EdgeCommand> Chan
     /// </summary>
     public bool IsShortFor(CommandState state)
     {
-        ArgumentNullException.ThrowIfNull(state);
         return Changed.Count + (2 * Removed.Count) <= state.Commands.Count; // A target is shorter than two commands.
     }
 
     /// <summary>Returns everything in a state, for an edge of which nothing is known.</summary>
-    public static CommandChange WholeOf(CommandState state)
-    {
-        ArgumentNullException.ThrowIfNull(state);
-        return new(true, [.. state.Commands.Values], []);
-    }
+    public static CommandChange WholeOf(CommandState state) => new(true, [.. state.Commands.Values], []);
 }
 
 /// <summary>What one replica says of the commands of an edge.</summary>

@@ -24,7 +24,6 @@ public sealed partial class ForwardingReceiver
     /// <param name="written">The highest position that is written durably.</param>
     public ForwardingReceiver(Quorums quorums, uint epoch, uint output, ForwardingOptions options, ulong written)
     {
-        ArgumentNullException.ThrowIfNull(options);
         (_quorums, _epoch, _output, _options) = (quorums, epoch, output, options);
         (Taken, Written) = (written, written);
         _slots = [.. Enumerable.Range(0, options.Window).Select(_ => new ForwardingSlot(quorums.Replicas))];
@@ -98,7 +97,6 @@ public sealed partial class ForwardingReceiver
     /// <summary>Hands on what is complete, asks for what is missing, and acknowledges.</summary>
     public void Advance(Instant now, IForwardingReceiverEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         while (SlotOf(Taken + 1) is { } slot && slot.Attested(OneCorrect) is { } digest)
         {
             if (digest != default && !slot.Has(digest)) break;

@@ -56,7 +56,6 @@ public sealed class ForwardingSender(ReplicaId self, Quorums quorums, uint epoch
     /// <param name="effects">Carries it out.</param>
     public void OnFetch(ulong from, ulong head, IForwardingSenderEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (from == 0)
         {
             (_asked, _stopped) = (null, _forwarded);
@@ -77,7 +76,6 @@ public sealed class ForwardingSender(ReplicaId self, Quorums quorums, uint epoch
     /// <summary>Others have deleted a position, and the gateway looks for what there still is (F7).</summary>
     public void OnFind(ulong from, ulong head, IForwardingSenderEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (from == 0 || from > head) return;
         OnFetch(from, head, effects);
         effects.SendLow(from);
@@ -86,7 +84,6 @@ public sealed class ForwardingSender(ReplicaId self, Quorums quorums, uint epoch
     /// <summary>The gateway asks for digests from a position on.</summary>
     public void OnQuestion(ulong from, ulong head, IForwardingSenderEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (from > 0 && from <= head) effects.SendDigests(from, Math.Min(head, from + (ulong)options.Window - 1));
     }
 
@@ -96,7 +93,6 @@ public sealed class ForwardingSender(ReplicaId self, Quorums quorums, uint epoch
     /// <param name="effects">Carries it out.</param>
     public void Advance(ulong head, Instant now, IForwardingSenderEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(effects);
         if (!IsKnown) return;
         var last = Math.Min(head, Acked + (ulong)options.Window);
         for (_said = Math.Max(_said, Acked); _said < last;)

@@ -77,7 +77,6 @@ public sealed class AgreedOrder
     /// <summary>Takes the value that was decided for the next cut, and returns what it orders.</summary>
     public Cut Apply(CutValue value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         Invariant.Holds(value.At.Height == Height + 1 && !HasEnded);
         Height++;
         var clocks = TimeOf(value.Reports);
@@ -123,7 +122,6 @@ public sealed class AgreedOrder
     /// <summary>Writes the state: equal bytes at all correct replicas after the same cut.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var bytes = destination.GetSpan(HeadBytes + _leaders.Length + (SkippedBytes * _skipped.Count) + (TipBytes * _ordered.Count)
             + (2 * sizeof(ulong)) + (FaultBytes * _faults.Count));
         var at = 0;

@@ -25,11 +25,8 @@ public static class OrderStatements
     }
 
     /// <summary>Returns what a replica signs in a REPORT.</summary>
-    public static byte[] Of(OrderReport report)
-    {
-        ArgumentNullException.ThrowIfNull(report);
-        return Of(report.Replica, report.At, report.Tips, report.Time, report.Faults, report.Statements);
-    }
+    public static byte[] Of(OrderReport report) =>
+        Of(report.Replica, report.At, report.Tips, report.Time, report.Faults, report.Statements);
 
     /// <summary>Returns what a replica signs in a REPORT.</summary>
     public static byte[] Of(

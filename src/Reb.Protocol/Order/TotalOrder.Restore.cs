@@ -6,7 +6,6 @@ public sealed partial class TotalOrder
     /// <summary>Restores what was handed on when a snapshot was made; it replaces all that was restored before.</summary>
     public void RestoreState(AgreedOrder state, CutProgress? progress)
     {
-        ArgumentNullException.ThrowIfNull(state);
         Jump(state);
         _underWay = progress;
     }
@@ -14,16 +13,11 @@ public sealed partial class TotalOrder
     /// <summary>Restores a value that was decided and waited when a snapshot was made.</summary>
     public void RestoreWaiting(CutValue value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         if (value.At.Height == Agreed.Height + 1) Take(value);
     }
 
     /// <summary>Restores a decided cut. What it orders is handed on from the first turn on.</summary>
-    public void RestoreDecided(ProvenValue decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        RestoreWaiting(decision.Value);
-    }
+    public void RestoreDecided(ProvenValue decision) => RestoreWaiting(decision.Value);
 
     /// <summary>Continues after a checkpoint: the applications have its state now (T11).</summary>
     /// <remarks>
@@ -32,7 +26,6 @@ public sealed partial class TotalOrder
     /// </remarks>
     public void Jump(AgreedOrder state)
     {
-        ArgumentNullException.ThrowIfNull(state);
         (_applied, IsStranded, _underWay) = (state, false, null);
         while (_waiting.TryPeek(out var next) && next.At.Height <= state.Height) _waiting.Dequeue();
         if (state.Height <= Agreed.Height) return;
@@ -59,7 +52,6 @@ public sealed partial class TotalOrder
     /// <summary>Hands the live state to a new journal file.</summary>
     public void Snapshot(IOrderStateSink sink)
     {
-        ArgumentNullException.ThrowIfNull(sink);
         sink.State(_applied, _underWay);
         foreach (var value in _waiting) sink.Waiting(value);
         if (_prepares[_self.Index] is { } prepare) sink.Vote(prepare, certificate: null);
@@ -70,7 +62,6 @@ public sealed partial class TotalOrder
     /// <summary>Restores a vote of this replica, and with COMMIT the certificate behind it (T3).</summary>
     public void RestoreVote(OrderVote vote, ProvenValue? certificate)
     {
-        ArgumentNullException.ThrowIfNull(vote);
         if (vote.At.Height != Agreed.Height + 1) return;
         (vote.Kind == OrderVoteKind.Prepare ? _prepares : _commits)[_self.Index] = vote;
         _certificate = certificate ?? _certificate;
@@ -80,7 +71,6 @@ public sealed partial class TotalOrder
     /// <summary>Restores that no vote may follow in a lower view, with the certificate that the change names (T4).</summary>
     public void RestoreChange(ViewChange change, ProvenValue? certificate)
     {
-        ArgumentNullException.ThrowIfNull(change);
         if (change.At.Height != Agreed.Height + 1) return;
         (_changes[_self.Index], _certificates[_self.Index]) = (change, certificate);
         if (certificate?.View > _certificate?.View || _certificate is null) _certificate = certificate;

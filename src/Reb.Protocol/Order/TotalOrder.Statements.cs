@@ -40,7 +40,6 @@ public sealed partial class TotalOrder
     /// <summary>Processes NOTICE.</summary>
     public Verdict OnNotice(ReplicaId from, StatementNotice notice)
     {
-        ArgumentNullException.ThrowIfNull(notice);
         if (from.Index >= _quorums.Replicas || from == _self || !_rules.AreStatements(notice.Statements)) return Verdict.NotEntitled;
         _statements.Store(from, notice);
         return Verdict.Accepted;

@@ -52,7 +52,6 @@ public sealed partial class TotalOrder
     /// <summary>Makes the core; restore it, then call <see cref="EndTurn"/>.</summary>
     public TotalOrder(ReplicaId self, Quorums quorums, OrderOptions options, IOrderSigner signer)
     {
-        ArgumentNullException.ThrowIfNull(options);
         Invariant.Holds(self.Index < quorums.Replicas);
         (_self, _quorums, _options, _signer) = (self, quorums, options, signer);
         _others = ReplicaSet.FirstOf(quorums.Replicas).Without(self);
@@ -84,7 +83,6 @@ public sealed partial class TotalOrder
     /// <summary>Takes REPORT (T1). Of each replica the newest counts.</summary>
     public Verdict OnReport(ReplicaId from, OrderReport report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         if (Elsewhere(from, report.Replica, report.At, report) is { } elsewhere) return elsewhere;
         if (!_rules.IsReport(report)) return Verdict.NotEntitled;
         if (_reports[from.Index]?.At.View > report.At.View) return Verdict.Old;
@@ -95,7 +93,6 @@ public sealed partial class TotalOrder
     /// <summary>Takes PROPOSE (T2): the first valid one of a view is prepared, and one of a higher view leads there (T3).</summary>
     public Verdict OnProposal(ReplicaId from, Proposal proposal, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(proposal);
         if (Elsewhere(from, from, proposal.At, proposal) is { } elsewhere) return elsewhere;
         if (from != Agreed.LeaderOf(proposal.At.View)) return Verdict.NotEntitled;
         if (proposal.At.View < _view) return Verdict.Old;
@@ -110,7 +107,6 @@ public sealed partial class TotalOrder
     /// <summary>Takes PREPARE or COMMIT (T3).</summary>
     public Verdict OnVote(ReplicaId from, OrderVote vote)
     {
-        ArgumentNullException.ThrowIfNull(vote);
         if (Elsewhere(from, vote.Replica, vote.At, vote) is { } elsewhere) return elsewhere;
         ref var newest = ref (vote.Kind == OrderVoteKind.Prepare ? _prepares : _commits)[from.Index];
         if (newest is { } known && known.At.View >= vote.At.View)
@@ -126,7 +122,6 @@ public sealed partial class TotalOrder
     /// <summary>Takes CHANGE with the certificate that it names (T4).</summary>
     public Verdict OnChange(ReplicaId from, ViewChange change, ProvenValue? certificate)
     {
-        ArgumentNullException.ThrowIfNull(change);
         if (Elsewhere(from, change.Replica, change.At, (change, certificate)) is { } elsewhere) return elsewhere;
         if (_changes[from.Index] is { } known && known.At.View >= change.At.View)
             return known.At.View == change.At.View ? Verdict.Duplicate : Verdict.Old;
@@ -138,7 +133,6 @@ public sealed partial class TotalOrder
     /// <summary>Takes DECIDED: the next cut with its proof (T7).</summary>
     public Verdict OnDecided(ReplicaId from, ProvenValue decision, Instant now, IOrderEffects effects)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (from.Index >= _quorums.Replicas || from == _self || decision.Value.At.Epoch != _options.Epoch) return Verdict.NotEntitled;
         if (decision.Value.At.Height <= Agreed.Height) return Verdict.Old;
         if (decision.Value.At.Height > Agreed.Height + 1 || IsFarBehind || Agreed.HasEnded) return Verdict.Early;
@@ -180,7 +174,6 @@ public sealed partial class TotalOrder
     /// <remarks>A leader may leave it out; the next one proposes it. The operator asks again until a cut has it.</remarks>
     public Verdict OnRequest(OrderRequest request)
     {
-        ArgumentNullException.ThrowIfNull(request);
         if (Agreed.HasEnded) return Verdict.Old;
         if (_requests.Exists(other => other.Digest == request.Digest)) return Verdict.Duplicate;
         var waiting = _requests.Count(other => other.Tenant == request.Tenant);

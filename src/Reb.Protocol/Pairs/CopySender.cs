@@ -74,7 +74,6 @@ public sealed class CopySender
     /// <param name="seq">The batch.</param>
     public bool TryNext(ulong incarnation, ulong released, ulong durable, Func<ulong, int> bytesOf, Instant now, out ulong seq)
     {
-        ArgumentNullException.ThrowIfNull(bytesOf);
         seq = Math.Max(Sent, released) + 1;
         if (!_isKnown || incarnation != _incarnation || seq > durable || !HasRoom) return false;
         if (!Waits) _moved = now;

@@ -21,8 +21,6 @@ public sealed class PathChooser
     /// <summary>Creates one that is paranoid until it has measured a usable path.</summary>
     public PathChooser(IPathNetwork network, Quorums quorums, PathOptions options)
     {
-        ArgumentNullException.ThrowIfNull(network);
-        ArgumentNullException.ThrowIfNull(options);
         (_network, _quorums, _options) = (network, quorums, options with { IsAdaptive = options.IsAdaptive && network.Count > 1 });
         _destinations = [.. Enumerable.Range(0, quorums.Replicas).Select(i => new Destination(new((byte)i), network, _options))];
         _probes = new (Instant?, ReplicaSet)[network.Count];

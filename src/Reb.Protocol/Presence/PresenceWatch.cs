@@ -20,7 +20,6 @@ public sealed class PresenceWatch
     /// <param name="now">The time.</param>
     public PresenceWatch(IEnumerable<(ushort Node, bool HasRelays)> nodes, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(nodes);
         foreach (var (node, hasRelays) in nodes)
         {
             _nodes.Add(node, new(hasRelays));
@@ -56,8 +55,6 @@ public sealed class PresenceWatch
     /// <param name="probe">Sends a probe to a node, and returns its unpredictable nonce.</param>
     public IReadOnlyList<CoreStatement> Evaluate(Instant now, Func<ushort, NodePhase> phaseOf, Func<ushort, ulong> probe)
     {
-        ArgumentNullException.ThrowIfNull(phaseOf);
-        ArgumentNullException.ThrowIfNull(probe);
         var statements = new List<CoreStatement>();
         NextDeadline = null;
         foreach (var (node, watched) in _nodes)

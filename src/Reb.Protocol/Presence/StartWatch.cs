@@ -57,8 +57,6 @@ public sealed class StartWatch
     /// <param name="requestCut">Asks for a cut, which shows that the cores could order an announcement.</param>
     public IReadOnlyList<CoreStatement> Evaluate(Instant now, ulong height, Func<ushort, StartStanding?> standingOf, Action requestCut)
     {
-        ArgumentNullException.ThrowIfNull(standingOf);
-        ArgumentNullException.ThrowIfNull(requestCut);
         var hasPeriodEnded = now >= NextDeadline;
         var periods = hasPeriodEnded && height > _height ? 1 : 0; // AT9
         var statements = new List<CoreStatement>();

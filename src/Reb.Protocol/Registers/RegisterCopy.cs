@@ -43,7 +43,6 @@ public sealed class RegisterCopy
     /// <summary>Processes a page.</summary>
     public void OnPage(ReplicaId from, RegisterPage page, Instant now, long wall)
     {
-        ArgumentNullException.ThrowIfNull(page);
         if (_unfinished.Find(one => one.Replica == from) is not { WasAsked: true } source || page.Id != source.Request.Id) return;
         foreach (var value in page.Values) Merge(from, value, wall);
         source.IsReady &= page.IsReady;

@@ -34,7 +34,6 @@ public sealed class RegisterOperations(Quorums quorums, ulong nonce, IRegisterCl
     /// <inheritdoc />
     public void Write(Digest key, RegisterValue value, Action<RegisterOutcome> done)
     {
-        ArgumentNullException.ThrowIfNull(value);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(value.Data.Length, RegisterValue.DataBytesMax);
         Add(key, new(key, value with { Data = value.Data.ToArray() }), (outcome, _) => done(outcome));
     }

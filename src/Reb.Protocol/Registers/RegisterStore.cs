@@ -33,7 +33,6 @@ public sealed class RegisterStore(int capacity = RegisterStore.DefaultCapacity)
     /// <summary>Sets a register to a value from the disk.</summary>
     public void Restore(StoredRegister stored)
     {
-        ArgumentNullException.ThrowIfNull(stored);
         var value = stored.Value;
         if (Find(value.Key) is { } replaced) _bySigner[replaced.Signer]--;
         else _keys.Add(value.Key);

@@ -8,7 +8,6 @@ public sealed record SignedRegister
     /// <summary>Creates a value without a signature. Its data must not change afterwards.</summary>
     public SignedRegister(Digest key, RegisterValue value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         (Key, Value) = (key, value);
         Span<byte> content = stackalloc byte[26 + (2 * Digest.Length)];
         BinaryPrimitives.WriteUInt64LittleEndian(content, value.Stamp.Generation);

@@ -54,7 +54,6 @@ public sealed class DeliveredCheck(Quorums quorums, ulong first, ulong last, int
     /// <param name="delivered">The batches that it has delivered with the same digest.</param>
     public void OnAnswer(ReplicaId from, IEnumerable<ulong> delivered)
     {
-        ArgumentNullException.ThrowIfNull(delivered);
         _answered = _answered.With(from);
         foreach (var seq in delivered) _have[seq] = _have.GetValueOrDefault(seq).With(from);
     }

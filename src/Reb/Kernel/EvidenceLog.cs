@@ -44,7 +44,6 @@ public sealed class EvidenceLog
     /// <summary>Creates the counters for kinds of evidence, so that metrics show them with the value 0.</summary>
     public void Declare(params IEnumerable<string> kinds)
     {
-        ArgumentNullException.ThrowIfNull(kinds);
         foreach (var kind in kinds) _byKind[kind] = _counters.Of($"massif_evidence_total{{kind=\"{SnakeCase.Of(kind)}\"}}");
     }
 

@@ -9,8 +9,6 @@ public static class LengthPrefix
     /// <remarks>In snapshots and checkpoints, the length is filled in afterward and the section is not copied.</remarks>
     public static void Write(IBufferWriter<byte> destination, Action<IBufferWriter<byte>> write)
     {
-        ArgumentNullException.ThrowIfNull(destination);
-        ArgumentNullException.ThrowIfNull(write);
         if (destination is PartWriter parts)
         {
             parts.WritePrefixed(write);

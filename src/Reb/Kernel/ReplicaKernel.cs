@@ -34,7 +34,6 @@ public sealed class ReplicaKernel : IKernel
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
     public ReplicaKernel(ReplicaParts parts)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         (Parts, _domain) = (parts, parts.Domain);
         Self = _domain.ReplicaOf(parts.Self) ?? throw new ArgumentException("The node is not a replica.", nameof(parts));
         var paths = new OverlayPaths(_domain, parts.Self, [.. _domain.Edges.Select(edge => edge.Index)]);
@@ -145,7 +144,6 @@ public sealed class ReplicaKernel : IKernel
     /// <summary>Adds the memory that others can make the kernel and its protocols use.</summary>
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         foreach (var protocol in _protocols) protocol.AddTo(bound);
         bound.Add("journal records that are not durable yet", Journal.UnsyncedBytesMax + Frames.MaxLength);
         bound.Add("frames waiting for a journal sync", Outbox.MaxBytes);

@@ -135,7 +135,6 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     /// <summary>Returns the feature level that a peer supports, or null if it is not connected.</summary>
     public PeerFeatures? FeaturesOf(DomainNode peer)
     {
-        ArgumentNullException.ThrowIfNull(peer);
         if (OpenLinks(peer.Index) is not { Count: > 0 } links) return null;
         return new(peer.Id, links.Min(link => link.SupportedLevel), MissingMachineOf(links) is > 0 and var missing ? missing : null);
     }

@@ -191,7 +191,6 @@ public readonly ref struct Envelope
     /// <summary>Returns whether the source made this envelope for the destination. The body must be checked separately.</summary>
     public bool IsAuthentic(PairwiseKeys keys, NodeIndex destination)
     {
-        ArgumentNullException.ThrowIfNull(keys);
         if (EntryOf(destination) is not (>= 0 and var entry)) return false;
         Span<byte> input = stackalloc byte[MaxMacInput];
         var length = MacInput(_frame, _routeLength, BodyHash, destination, input);
@@ -214,7 +213,6 @@ public readonly ref struct Envelope
         ReadOnlySpan<byte> body,
         PairwiseKeys keys)
     {
-        ArgumentNullException.ThrowIfNull(keys);
         var route = address.Route.Span;
         var length = HopOffset + 1 + FixedLength + (2 * route.Length) + 1 + (destinations.Length * EntryLength)
             + Digest.Length + body.Length;

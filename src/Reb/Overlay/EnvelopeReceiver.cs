@@ -17,7 +17,6 @@ public sealed class EnvelopeReceiver
     /// <summary>Makes a receiver for one node.</summary>
     public EnvelopeReceiver(DomainDescription domain, NodeIndex self, PairwiseKeys keys, Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _keys, _counters) = (domain, self, keys, counters);
         _guards = [.. domain.Nodes.Select(_ => new ReplayGuard())];
     }

@@ -21,8 +21,6 @@ public sealed class EnvelopeSender
     /// <summary>Creates a sender. No earlier start of this node may have used the same session number.</summary>
     public EnvelopeSender(NodeIndex self, ulong session, OverlayPaths paths, PairwiseKeys keys, int nodes, Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(paths);
-        ArgumentNullException.ThrowIfNull(counters);
         (_self, _session, _paths, _keys) = (self, session, paths, keys);
         _numbers = new ulong[paths.Count];
         _sent = [.. paths.Names.Select(name => counters.Of($"massif_path_sent_envelopes_total{{path=\"{name}\"}}"))];
@@ -53,7 +51,6 @@ public sealed class EnvelopeSender
         int path,
         IFrameOutput output)
     {
-        ArgumentNullException.ThrowIfNull(output);
         var all = true;
         foreach (var destination in destinations) _done[destination.Value] = false;
         foreach (var first in destinations)

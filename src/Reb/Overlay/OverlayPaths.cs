@@ -15,8 +15,6 @@ public sealed class OverlayPaths
     /// <param name="prefersRelays">Whether to add a path if there are enough relays, so that 2t + 1 can do without the direct one.</param>
     public OverlayPaths(DomainDescription domain, NodeIndex self, IReadOnlyList<NodeIndex> destinations, bool prefersRelays = false)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(destinations);
         var needed = (2 * domain.PathFaults) + 1;
         var wanted = Math.Min(needed, ReplayGuard.MaxPaths);
         var links = LinksOf(domain);

@@ -20,7 +20,6 @@ public static class SealedEnvelope
     public static byte[] Build(
         in EnvelopeAddress address, ReadOnlySpan<NodeIndex> destinations, in Digest bodyHash, ReadOnlySpan<byte> body, PairwiseKeys keys)
     {
-        ArgumentNullException.ThrowIfNull(keys);
         var empty = Envelope.Build(address, destinations, bodyHash, [], keys);
         var (head, wraps) = (empty.Length - Digest.Length, WrappedLength(destinations.Length));
         var frame = GC.AllocateUninitializedArray<byte>(empty.Length + body.Length + Overhead + wraps); // Completely written below.
@@ -45,7 +44,6 @@ public static class SealedEnvelope
     /// <param name="keys">The keys of this node.</param>
     public static byte[]? Open(in Envelope envelope, int entry, PairwiseKeys keys)
     {
-        ArgumentNullException.ThrowIfNull(keys);
         var frame = envelope.Frame;
         var (head, wraps) = (envelope.BodyOffset - Digest.Length, WrappedLength(envelope.DestinationCount));
         if (envelope.Body.Length < Overhead + wraps) return null;

@@ -22,7 +22,6 @@ public sealed class RegisterClient : IRegisters
         DomainDescription domain, NodeIndex self, ILinks links, StatementSigner signer, StatementVerifier verifier, ulong nonce,
         Counters counters)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         (_domain, _links) = (domain, links);
         _effects = new(domain, self, links, signer, verifier, new(counters));
         _operations = new(domain.Quorums, nonce, _effects);
@@ -43,7 +42,6 @@ public sealed class RegisterClient : IRegisters
     /// <summary>Continues in the next epoch. Pending operations fail, so that responses of two epochs never add up.</summary>
     public void ChangeDomain(DomainDescription next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         _domain = next;
         _effects.ChangeDomain(next);
         _operations.ChangeEpoch(next.Quorums);

@@ -32,7 +32,6 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     /// <summary>Creates the protocol and reads the registers from the disk.</summary>
     public RegisterProtocol(IKernel kernel, StartProtocol start)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
         var parts = kernel.Parts;
         (_kernel, _start, _domain, _errors) = (kernel, start, parts.Domain, new(parts.Counters));
         (_count, _copying) = (parts.Counters.Of("massif_registers"), parts.Counters.Of("massif_registers_copying"));
@@ -118,7 +117,6 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     /// <inheritdoc />
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         if (_domain.Gateways.Count == 0) return;
         bound.Add("quorum registers", _store.Capacity, RegisterValue.DataBytesMax + 640);
         bound.Add("digests of registers being copied", 2L * _store.Capacity * (_domain.Replicas.Count - 1), 128);

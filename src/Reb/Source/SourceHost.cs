@@ -67,7 +67,6 @@ public sealed partial class SourceHost
     /// <summary>Publishes what the copy of another machine's spool has, byte for byte as that one would (P4).</summary>
     public SourceHost(SourceParts parts, SpoolCopy? copy, in ClockReading now)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         (_syncs, _incarnationBeside) = (parts.Beside?._syncs ?? new(), parts.Beside?.Incarnation.Number ?? 0);
         Handlers = parts.Beside?.Handlers ?? new();
         (_isCopy, _waitsForPartner) = (copy is not null, parts.Machine is not null);
@@ -94,7 +93,6 @@ public sealed partial class SourceHost
     /// </summary>
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         var durable = _core.Newest;
         _query = null; // The replicas of the next epoch say again that they have more.
         Join(parts, now);
@@ -182,7 +180,6 @@ public sealed partial class SourceHost
     /// <summary>Adds the memory limits of the source.</summary>
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         var leastBytes = InitialMessage.PrefixLength(_domain.Replicas.Count) + RecordLog.RecordOverheadBytes;
         bound.Add("batches of the spool in memory", Spool.MemoryBytesMax + Spool.UnsyncedBytesMax + _domain.Protocol.BatchBytesMax);
         bound.Add("index of the spool", _parts.SpoolLimitBytes / leastBytes, SpoolIndex.BytesPerBatch + 1);

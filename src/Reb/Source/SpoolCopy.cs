@@ -49,9 +49,6 @@ public sealed class SpoolCopy
     /// <param name="damages">Gets what is wrong with damaged ones, whose files stay for the operator.</param>
     public static IEnumerable<SpoolCopy> OpenAll(SourceParts parts, SourceHost own, ICollection<string> damages)
     {
-        ArgumentNullException.ThrowIfNull(parts);
-        ArgumentNullException.ThrowIfNull(own);
-        ArgumentNullException.ThrowIfNull(damages);
         var name = Spool.NameOf(own.Incarnation.Stream.Class);
         foreach (var incarnation in Spool.IncarnationsOf(parts.Disk, name))
         {
@@ -68,8 +65,6 @@ public sealed class SpoolCopy
     /// <param name="released">The seq before the first batch.</param>
     public static SpoolCopy Begin(SourceParts parts, SourceHost own, ulong incarnation, ulong released)
     {
-        ArgumentNullException.ThrowIfNull(parts);
-        ArgumentNullException.ThrowIfNull(own);
         var name = Spool.NameOf(own.Incarnation.Stream.Class);
         return new(own.Incarnation.Stream, new(parts.Disk, name, incarnation, LimitsOf(parts), own.Syncs, new Counters(), released))
         {
@@ -80,7 +75,6 @@ public sealed class SpoolCopy
     /// <summary>Adds the next batch. False if the bytes are not that batch: the other machine is faulty or has another version.</summary>
     public bool TryAppend(ulong seq, ReadOnlyMemory<byte> initial, SourceMark[] marks)
     {
-        ArgumentNullException.ThrowIfNull(marks);
         var bytes = initial.Length + (marks is [] ? 0 : sizeof(int) + ((long)marks.Length * MarkList.MarkBytesMax));
         if (bytes > RecordLog.BodyBytesMax || !InitialMessage.TryRead(initial.Span, out var message)) return false;
         var instance = message.Header.Instance;

@@ -22,7 +22,6 @@ public static class DeliveredBodies
     /// <param name="batches">The batches, at most <see cref="Most"/>.</param>
     public static byte[] BuildQuestion(StreamIncarnation incarnation, ulong number, IReadOnlyCollection<NamedBatch> batches)
     {
-        ArgumentNullException.ThrowIfNull(batches);
         Invariant.Holds(batches.Count is > 0 and <= Most);
         var body = new byte[HeadBytes + (batches.Count * EntryBytes)];
         var writer = new WireWriter(body);

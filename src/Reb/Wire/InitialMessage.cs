@@ -54,7 +54,6 @@ public readonly ref struct InitialMessage
     /// <summary>Returns the whole message. <paramref name="macOverDigest"/> fills the MAC entry of one replica over d.</summary>
     public static byte[] Build(in BatchHeader header, int replicas, ReadOnlySpan<byte> payload, MacEntry macOverDigest)
     {
-        ArgumentNullException.ThrowIfNull(macOverDigest);
         var bytes = GC.AllocateUninitializedArray<byte>(PrefixLength(replicas) + payload.Length); // Completely written below.
         header.Write(bytes);
         var digest = Digest.Of(bytes.AsSpan(0, BatchHeader.Length));

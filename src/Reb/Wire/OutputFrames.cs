@@ -83,7 +83,6 @@ public static class OutputFrames
     /// <summary>Returns an acknowledgement.</summary>
     public static byte[] Build(OutputAck ack)
     {
-        ArgumentNullException.ThrowIfNull(ack);
         var error = Encoding.UTF8.GetBytes(ack.Error).AsSpan();
         if (error.Length > MaxErrorBytes) error = error[..MaxErrorBytes];
         var sortedLength = ack.Sorted is null ? 0 : sizeof(ulong) + SortCursor.Length;
@@ -135,7 +134,6 @@ public static class OutputFrames
     /// <summary>Returns what a replica remembers.</summary>
     public static byte[] Build(OutputMemory memory)
     {
-        ArgumentNullException.ThrowIfNull(memory);
         var cursor = memory.Sorted?.ToBytes() ?? [];
         var frame = ReplicaFrames.New(FrameType.OutputMemory, KeyLength + 16 + cursor.Length, out var writer);
         Write(ref writer, memory.Output);
@@ -225,7 +223,6 @@ public static class OutputFrames
     /// <summary>Returns the list of outputs. Correct replicas send equal bytes.</summary>
     public static byte[] Build(AgreedOutputs outputs)
     {
-        ArgumentNullException.ThrowIfNull(outputs);
         var text = Encoding.UTF8.GetBytes(outputs.Text);
         var length = ListHeadLength + ((KeyLength + 8) * outputs.Keys.Count) + text.Length + (outputs.Tenant == 0 ? 0 : sizeof(ushort));
         var frame = ReplicaFrames.New(FrameType.OutputList, length, out var writer);

@@ -46,7 +46,6 @@ public sealed record PathReport(byte Machine, StreamClass Class, long Time, IRea
     /// <summary>Reads a report; null if it is malformed, or names a core or relay that the domain does not have.</summary>
     public static PathReport? Read(ReadOnlySpan<byte> body, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var (count, rest) = Math.DivRem(body.Length - HeadLength, RowLength);
         if (rest != 0 || count is < 1 or > RowsMax) return null;
         var reader = new WireReader(body);

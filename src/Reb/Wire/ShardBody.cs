@@ -12,7 +12,6 @@ public static class ShardBody
     /// <summary>Returns the code of a domain: t + 1 of 2t + 1.</summary>
     public static ErasureCoder CoderOf(DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(domain);
         var faults = Math.Min(domain.PathFaults, PathFaultsMax);
         return new(faults + 1, (2 * faults) + 1);
     }
@@ -20,7 +19,6 @@ public static class ShardBody
     /// <summary>Returns the body for one shard of a message.</summary>
     public static byte[] Build(ErasureCoder coder, in Digest id, ReadOnlySpan<byte> message, int index)
     {
-        ArgumentNullException.ThrowIfNull(coder);
         var body = GC.AllocateUninitializedArray<byte>(HeadLength + coder.ShardLength(message.Length)); // Completely written below.
         var writer = new WireWriter(body);
         writer.Digest(id);

@@ -99,7 +99,6 @@ public sealed class AlarmStore
     /// <summary>Adds an alarm; false if it is already stored.</summary>
     public bool Add(Alarm alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         if (_byId.TryGetValue(alarm.Id, out var known) && known.Latest.Revision >= alarm.Revision) return false;
         if (known is null) Alarms++;
         Keep(new(++Last, alarm.Id, alarm.Revision, alarm.Stream.Edge, alarm.Events.Length, alarm.ToBytes()), KindOf(alarm));
@@ -196,11 +195,7 @@ public sealed class AlarmStore
     }
 
     /// <summary>Returns how many bytes an alarm takes here.</summary>
-    public static long BytesOf(Alarm alarm)
-    {
-        ArgumentNullException.ThrowIfNull(alarm);
-        return ObjectBytes + Alarm.LengthWithoutIncident(alarm.ToBytes());
-    }
+    public static long BytesOf(Alarm alarm) => ObjectBytes + Alarm.LengthWithoutIncident(alarm.ToBytes());
 
     /// <summary>Returns the latest revision of an alarm, with the events of all that are stored; null if there is none.</summary>
     public Alarm? Find(AlarmId id) =>
@@ -235,7 +230,6 @@ public sealed class AlarmStore
     /// <summary>Writes the store: version, last ordinal, and each alarm behind its ordinal and its length.</summary>
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         var head = destination.GetSpan(HeadLength);
         head[0] = SnapshotVersion;
         BinaryPrimitives.WriteInt64LittleEndian(head[1..], Last);

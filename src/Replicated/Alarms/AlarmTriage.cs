@@ -68,7 +68,6 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     public AlarmTriage(Counters counters, DomainDescription? domain = null, int alarmsKept = AlarmStore.CapacityDefault)
         : base("alarm-cases", Format, domain?.FeatureLevel)
     {
-        ArgumentNullException.ThrowIfNull(counters);
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
         _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
         _keepsEnded = domain?.Has(Feature.TimeReset) is not false;
@@ -162,7 +161,6 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     /// </summary>
     public bool Takes(Alarm alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         if (_exceptions.FindLastIndex(one => Covers(one.Exception, alarm)) is >= 0 and var at)
         {
             var isNew = alarm.Revision == 1;

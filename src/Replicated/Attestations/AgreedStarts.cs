@@ -39,7 +39,6 @@ public sealed class AgreedStarts(DomainDescription domain, ICorrelationOutput al
     /// <summary>Returns the state of a node at an agreed time; null if it is not watched, or it is too early for another alarm.</summary>
     public StartStanding? StandingOf(DomainNode node, long time)
     {
-        ArgumentNullException.ThrowIfNull(node);
         var account = AccountOf(node);
         if (!IsWatched(node, account) || time < account?.QuietUntil) return null; // AT11
         var statement = new CoreStatement(StatementKind.UnattestedStart, node.Index.Value, new((ulong)(account?.Revision ?? 0), 0, 0, 0));

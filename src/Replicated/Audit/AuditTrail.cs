@@ -53,16 +53,11 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     /// <summary>Returns why a claim would be rejected in the current state; null if it would be recorded. Changes nothing.</summary>
     /// <param name="claim">The claim, whose signature has been verified.</param>
     /// <param name="time">This machine's time, nanoseconds since 1970 UTC.</param>
-    public Rejection? Admit(SignedText claim, long time)
-    {
-        ArgumentNullException.ThrowIfNull(claim);
-        return Check(claim, time, out _, out _);
-    }
+    public Rejection? Admit(SignedText claim, long time) => Check(claim, time, out _, out _);
 
     /// <inheritdoc />
     public void Decide(SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (decision.Kind != Claim.Kind) return;
         if (Check(decision, time, out var account, out var records) is { } rejection)
         {

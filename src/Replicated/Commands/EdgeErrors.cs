@@ -57,7 +57,6 @@ public sealed class EdgeErrors(DomainDescription domain) : IOrderedApplication
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         foreach (var (edge, reason) in _reasons)
         {
             var text = Encoding.UTF8.GetBytes(reason);

@@ -25,8 +25,6 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     /// <summary>Returns why rules cannot hold in a domain: a reaction names an edge that it does not have. Null if they can.</summary>
     public static string? ErrorIn(RuleSet rules, DomainDescription domain)
     {
-        ArgumentNullException.ThrowIfNull(rules);
-        ArgumentNullException.ThrowIfNull(domain);
         foreach (var rule in rules.Rules.Select(rule => rule.Definition))
         {
             if (rule.Reaction?.Edges.Select(domain.WhyNotOwnEdge).FirstOrDefault(reason => reason is not null) is { } foreign)
@@ -74,7 +72,6 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     /// <remarks>Who attacked in an old log does not attack now, so replayed events are only simulated.</remarks>
     public ReactionOrder? OrderOf(Alarm alarm)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         if (alarm.Process is { Kind: not ProcessFindingKind.Violated }) return null;
         if (!_byRule.TryGetValue(alarm.RuleId, out var known) || alarm.Count < known.Reaction.AtLeast) return null;
         var reaction = known.Reaction;

@@ -36,7 +36,6 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
     /// <summary>Returns the role of the signer; null if it has none. A signer who is restricted to channels is read-only.</summary>
     public PersonRole? RoleOf(SignedText decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         // Its verification has shown that it changes only what a warden may.
         if (Renewal.CoreOf(decision) is not null) return PersonRole.Administrator;
         if (decision.PersonName is { } name)

@@ -65,18 +65,13 @@ public sealed class DecisionDispatcher : IOrderedApplication
     public Receipt? FindReceipt(string digest) => _receipts.Find(digest);
 
     /// <summary>Returns whether this very decision has been applied. A client's request can arrive after the others ordered it.</summary>
-    public bool WasApplied(SignedText decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        return _replays.WasApplied(decision, _handlers.GetValueOrDefault(decision.Kind));
-    }
+    public bool WasApplied(SignedText decision) => _replays.WasApplied(decision, _handlers.GetValueOrDefault(decision.Kind));
 
     /// <summary>Returns why a decision would be rejected in the current state; null if it would be applied. Changes nothing.</summary>
     /// <param name="decision">The decision, whose signature has been verified.</param>
     /// <param name="time">This machine's time, nanoseconds since 1970 UTC.</param>
     public Rejection? Admit(SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         var (context, handler) = (ContextOf(decision, time, isStrict: true), _handlers.GetValueOrDefault(decision.Kind));
         return CheckReplay(context, handler) ?? Prepare(context with { LimitsPatterns = true }, handler, checksAll: true, out _);
     }
@@ -86,7 +81,6 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <param name="time">This machine's time, nanoseconds since 1970 UTC.</param>
     public Action? FindSlowWork(SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (!_handlers.TryGetValue(decision.Kind, out var handler) || decision.Verify(_authorizer.Domain) is not null) return null;
         var context = ContextOf(decision, time, isStrict: true);
         if ((CheckReplay(context, handler) ?? _authorizer.CheckKind(decision, handler.Row) ?? CheckQuota(context)) is not null) return null;
@@ -96,7 +90,6 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <inheritdoc />
     public void Decide(SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (decision.Kind is Claim.Kind or Post.Kind) return; // Claims have no receipts.
         if (decision.Tenant != _authorizer.Domain.Tenant.Name) return; // The default tenant is offered the decisions of all.
         var (context, handler) = (ContextOf(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));

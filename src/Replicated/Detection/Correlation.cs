@@ -66,9 +66,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage, Action<Alarm, RuleSet>? raised,
         TenantScratch? scratch, SharedRules? shared)
     {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(rules);
-        ArgumentNullException.ThrowIfNull(counters);
         (_domain, _triage, _raised) = (domain, triage ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         Switches = new(domain);
@@ -339,7 +336,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), _rulesSigned);
         destination.Advance(sizeof(long));
         LengthPrefix.Write(destination, part => part.Write(Encoding.UTF8.GetBytes(_rulesText)));

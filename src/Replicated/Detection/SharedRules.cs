@@ -45,7 +45,6 @@ public sealed class SharedRules(DomainDescription domain, RuleSet initial) : IOr
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (Decided.Text.Length == 0) return;
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), Decided.Version);
         destination.Advance(sizeof(long));

@@ -102,7 +102,6 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <inheritdoc />
     public Rejection? Check(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         if (post.IsFromWarden || !IsCore(post.Node.Id))
             return new(RejectionCodes.Forbidden, "only a core can carry out an erasure");
         if (ErasurePost.Read(post.Body) is not { } read || (!AwaitsCopies && read is not { Finished: null, DeletedHere: null }))
@@ -118,7 +117,6 @@ public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
     /// <inheritdoc />
     public void Apply(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         var read = ErasurePost.Read(post.Body)!;
         if (read.Progress is not { } progress) Vote(post.Node.Id, read);
         else Report(new(progress, [.. read.Entries.Distinct()]) { DeletedHere = read.DeletedHere }, read.Finished ?? []);

@@ -165,7 +165,6 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>
     public void Add(Alarm alarm, DomainTenant? tenant = null)
     {
-        ArgumentNullException.ThrowIfNull(alarm);
         Add(OutputItemKind.Alarm, alarm.ToBytes(isDescribed: true), tenant); // Gateways do not know the rules.
         Ledger?.Add(alarm, (tenant ?? DomainTenant.Default).Name);
     }
@@ -176,7 +175,6 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     /// <summary>Takes a decision that was ordered in this cut, with its signed text if it has one.</summary>
     public void Add(PastDecision decision, SignedText? text = null, DomainTenant? tenant = null)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         var json = decision.Stored().ToJson();
         Add(OutputItemKind.Decision, json, tenant);
         Ledger?.Add(decision, text, json, (tenant ?? DomainTenant.Default).Name);
@@ -185,7 +183,6 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     /// <inheritdoc />
     public void Accuse(NodeFault fault)
     {
-        ArgumentNullException.ThrowIfNull(fault);
         Add(OutputItemKind.Fault, fault.ToJson(), DomainTenant.Default);
         Ledger?.Add(fault);
     }
@@ -267,7 +264,6 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStor
     /// <remarks>Entries of a cut under way are a record behind the state.</remarks>
     public override void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         _state.Cut = _cut.Count > 0 ? new FeedRecord(_state.Next, _state.Events, _cut).ToBytes() : [];
         Json.Write(destination, _state);
     }

@@ -43,7 +43,6 @@ public sealed class OutputCondition
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
     public static string? ErrorIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
-        ArgumentNullException.ThrowIfNull(output);
         var dialect = Dialects.At(featureLevel);
         var budget = PatternBudget.Unlimited();
         if (output is { Content: OutputContent.Changes, Where: { } where })

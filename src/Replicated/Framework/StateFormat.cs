@@ -49,7 +49,6 @@ public sealed class StateFormat
     /// <param name="members">Its members in snake case, separated by spaces. One that begins with a minus sign is not stored.</param>
     public StateFormat With<T>(string members)
     {
-        ArgumentNullException.ThrowIfNull(members);
         _records.Add(typeof(T), members.Split(' '));
         return this;
     }

@@ -11,18 +11,12 @@ public static class TenantRouting
         domain.TenantOfBatch(header.Instance.Stream.Source, header.Tenant);
 
     /// <summary>Returns the tenant of a decision or post; null if the domain lacks it.</summary>
-    public static DomainTenant? TenantOf(this DomainDescription domain, SignedText decision)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        return domain.FindTenant(Post.Read(decision, domain)?.Tenant ?? decision.Tenant);
-    }
+    public static DomainTenant? TenantOf(this DomainDescription domain, SignedText decision) =>
+        domain.FindTenant(Post.Read(decision, domain)?.Tenant ?? decision.Tenant);
 
     /// <summary>Returns whether a batch is from an edge that serves several tenants.</summary>
-    public static bool IsFromSharedEdge(this DomainDescription domain, in BatchHeader header)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        return domain.Nodes[header.Instance.Stream.Source].IsShared();
-    }
+    public static bool IsFromSharedEdge(this DomainDescription domain, in BatchHeader header) =>
+        domain.Nodes[header.Instance.Stream.Source].IsShared();
 
     /// <summary>Returns whether a batch belongs to the tenant of a view. The default tenant is offered all.</summary>
     public static bool Owns(this DomainDescription view, in BatchHeader header) => view.TenantOf(header) == view.Tenant.Number;

@@ -40,7 +40,6 @@ public sealed class DivergenceAlarms(DomainDescription domain, ICorrelationOutpu
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         foreach (var (node, time) in _lastAlarms)
         {
             var entry = destination.GetSpan(EntryLength);

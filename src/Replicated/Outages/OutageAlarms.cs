@@ -94,7 +94,6 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_time == 0) return;
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), _time);
         destination.Advance(sizeof(long));

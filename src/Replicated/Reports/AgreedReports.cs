@@ -58,7 +58,6 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
     /// <inheritdoc />
     public Rejection? Check(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         if (!post.IsFromGateway) return new(RejectionCodes.Forbidden, "only a gateway can send a report");
         if (ReportPost.Read(post.Body) is not { } attempt) return Rejection.Invalid("the post is malformed");
         if (Find(attempt.Name) is not { } report || !IsSentBy(report, post.Node.Id))
@@ -71,7 +70,6 @@ public sealed class AgreedReports : StoredValue<ReportState>, IOrderedApplicatio
     /// <inheritdoc />
     public void Apply(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         var attempt = ReportPost.Read(post.Body)!;
         Put(Find(attempt.Name)!.After(attempt, TimeOf(time)));
     }

@@ -76,7 +76,6 @@ public sealed class EarlierRules(DomainDescription? domain = null)
     /// <inheritdoc />
     public override void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_versions.IsEmpty)
         {
             destination.Write(Encoding.UTF8.GetBytes(_text));

@@ -117,7 +117,6 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
     /// <inheritdoc />
     public Rejection? Check(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         if (post.IsFromWarden || post.Node.Role != NodeRole.Core) return new(RejectionCodes.Forbidden, "only a core can vote on a run");
         var isValid = post.Body.Length <= ScheduleVote.MaxPostLength && post.Body.AsSpan().Count(' ') < RuleSchedule.MaxRules
             && post.Body.Split(' ').All(text => ScheduleVote.Parse(text) is not null);
@@ -127,7 +126,6 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
     /// <inheritdoc />
     public void Apply(Post post, long time)
     {
-        ArgumentNullException.ThrowIfNull(post);
         AdoptRules(time); // A decision of this cut may have replaced them.
         foreach (var vote in post.Body.Split(' ').Select(text => ScheduleVote.Parse(text)!))
         {

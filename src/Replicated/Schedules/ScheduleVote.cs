@@ -40,7 +40,6 @@ public sealed record ScheduleVote(long Run)
     /// <summary>Returns the next vote of a core with a result. It abstains if other cores have confirmed the start of another.</summary>
     public static ScheduleVote For(PendingRun run, byte[] result)
     {
-        ArgumentNullException.ThrowIfNull(run);
         var first = Of(run.Number, result, offset: 0);
         if (run.Confirmed == 0) return first;
         return run.Hash == first.Hash ? Of(run.Number, result, run.Confirmed) : Abstain(run.Number, SearchFailure.Disagreement);

@@ -54,7 +54,6 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     /// <param name="time">The agreed time.</param>
     public string? Fill(LookupTable table, string rule, DateTimeOffset time)
     {
-        ArgumentNullException.ThrowIfNull(table);
         if (CheckReplace(table.Name, table.Content.Length, isFromRule: true) is { } error) return error;
         Replace(table, time, updatedBy: null, rule);
         return null;

@@ -25,7 +25,6 @@ public sealed class AgreedPeople : IOrderedApplication
     /// <remarks>Nothing until there was a decision.</remarks>
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (List.Version == 0) return;
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), List.Version);
         destination.Advance(sizeof(long));

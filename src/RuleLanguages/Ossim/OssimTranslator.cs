@@ -17,7 +17,6 @@ public sealed class OssimTranslator(OssimPlugins plugins, IReadOnlyList<string> 
     /// <returns>For each directive in the files what became of it, in their order.</returns>
     public IReadOnlyList<TranslatedRule> Translate(IEnumerable<RuleText> files)
     {
-        ArgumentNullException.ThrowIfNull(files);
         var (results, seen) = (new List<TranslatedRule>(), new Dictionary<string, string>(StringComparer.Ordinal));
         foreach (var file in files)
         {

@@ -17,7 +17,6 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
     /// <returns>For each rule in the files what became of it, in their order.</returns>
     public IReadOnlyList<TranslatedRule> Translate(IEnumerable<RuleText> files)
     {
-        ArgumentNullException.ThrowIfNull(files);
         var read = files.SelectMany(Read, (file, document) => (file.Origin, Document: document)).ToList();
         var documents = read.ConvertAll(one => one.Document);
         var rules = new RuleTranslation(catalog, pipelines, [.. documents.Select(document => document.Filter).OfType<SigmaFilter>()]);

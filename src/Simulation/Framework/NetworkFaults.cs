@@ -37,9 +37,6 @@ public sealed class NetworkFaults<TFrame>
     /// <param name="meanPause">Mean pause between two episodes in nanoseconds.</param>
     public NetworkFaults(SimulatedNetwork<TFrame> network, INetworkFaultsUser user, Prng prng, FaultKinds enabled, long meanPause)
     {
-        ArgumentNullException.ThrowIfNull(network);
-        ArgumentNullException.ThrowIfNull(user);
-        ArgumentNullException.ThrowIfNull(prng);
         (_network, _user, _prng, _meanPause) = (network, user, prng, meanPause);
         FaultKinds[] episodic = [FaultKinds.OneWayPartition, FaultKinds.Partition, FaultKinds.Clog, FaultKinds.Starve, FaultKinds.Reset];
         _kinds = [.. episodic.Where(kind => enabled.HasFlag(kind))];

@@ -83,7 +83,6 @@ public static class SeedRunner
         int workers = 0,
         CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(run);
         var outcomes = new SeedOutcome?[count];
         long next = 0, done = 0, lowestFailure = long.MaxValue;
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers > 0 ? workers : Environment.ProcessorCount };

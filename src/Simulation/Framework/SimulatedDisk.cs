@@ -24,11 +24,8 @@ public sealed class SimulatedDisk : IDisk
     /// <param name="totalBytes">Size of the file system in bytes.</param>
     /// <param name="prng">Decides what a crash leaves.</param>
     /// <param name="syncAsked">Told the ticket of each sync; the world answers later by <see cref="CompleteSync"/>.</param>
-    public SimulatedDisk(long totalBytes, Prng prng, Action<long> syncAsked)
-    {
-        ArgumentNullException.ThrowIfNull(syncAsked);
+    public SimulatedDisk(long totalBytes, Prng prng, Action<long> syncAsked) =>
         (TotalBytes, _prng, _syncAsked) = (totalBytes, prng, syncAsked);
-    }
 
     private enum OperationKind : byte
     {
@@ -227,7 +224,6 @@ public sealed class SimulatedDisk : IDisk
     /// <summary>Puts a copy back onto an empty disk.</summary>
     public void Restore(Copy copy)
     {
-        ArgumentNullException.ThrowIfNull(copy);
         Invariant.Holds(_files.Count == 0);
         foreach (var (name, bytes) in copy.Files) Replace(name, bytes);
     }

@@ -70,7 +70,6 @@ public sealed class PairWorld : IDisposable
     /// <summary>Runs one seed.</summary>
     public static SeedOutcome Run(RunSettings settings, Action<string>? lines = null)
     {
-        ArgumentNullException.ThrowIfNull(settings);
         using var world = new PairWorld(settings.Seed, lines);
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         return new(
@@ -108,27 +107,18 @@ public sealed class PairWorld : IDisposable
     }
 
     /// <summary>Returns the other machine.</summary>
-    public PairMachine OtherThan(PairMachine machine)
-    {
-        ArgumentNullException.ThrowIfNull(machine);
-        return Machines[2 - machine.Number];
-    }
+    public PairMachine OtherThan(PairMachine machine) => Machines[2 - machine.Number];
 
     /// <summary>A machine gets an empty disk: what only it had is gone.</summary>
     public void LoseDisk(PairMachine machine)
     {
-        ArgumentNullException.ThrowIfNull(machine);
         machine.Stop();
         machine.Disk.Wipe();
         foreach (var holders in _acknowledged.Values) holders.Remove(machine.Number);
     }
 
     /// <summary>Returns how many incarnations the replicas know whose numbers are those of a machine.</summary>
-    public int IncarnationsOf(PairMachine machine)
-    {
-        ArgumentNullException.ThrowIfNull(machine);
-        return _delivered.Keys.Count(number => (number & 1) == machine.Number - 1UL);
-    }
+    public int IncarnationsOf(PairMachine machine) => _delivered.Keys.Count(number => (number & 1) == machine.Number - 1UL);
 
     internal void Say(PairMachine machine, string news)
     {

@@ -92,7 +92,6 @@ public sealed class ForeignDirectory : IDisposable
     public void LinkIfAbsent(string name, ForeignDirectory target, string targetName)
     {
         const int NoReplace = 1;
-        ArgumentNullException.ThrowIfNull(target);
         var path = target.PathOf(targetName);
         var result = Retry(() => LinkAt(_handle, Encode(name), target._handle, Encode(targetName), 0));
         if (result != 0 && LastError is NotPermitted or NotImplemented or NotSupported) // The file system has no hard links.
@@ -103,7 +102,6 @@ public sealed class ForeignDirectory : IDisposable
     /// <summary>Atomically moves a file to another directory, where it replaces what has the name.</summary>
     public void Move(string name, ForeignDirectory target, string targetName)
     {
-        ArgumentNullException.ThrowIfNull(target);
         var path = target.PathOf(targetName);
         if (Retry(() => RenameAt(_handle, Encode(name), target._handle, Encode(targetName), 0)) != 0) throw Failure(path);
     }

@@ -84,7 +84,6 @@ public sealed class ForeignTree(string root, string prefix = "")
     /// <summary>Makes files durable, with their names in all folders above them. They may have been deleted.</summary>
     public void Sync(IEnumerable<string> names)
     {
-        ArgumentNullException.ThrowIfNull(names);
         var folders = new HashSet<string>();
         foreach (var name in names)
         {

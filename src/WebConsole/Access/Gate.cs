@@ -21,7 +21,6 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
     /// <summary>Answers a request, or passes it on.</summary>
     public Task InvokeAsync(HttpContext context)
     {
-        ArgumentNullException.ThrowIfNull(context);
         var request = context.Request;
         Protect(context.Response.Headers);
         if (!IsOwnName(request, context.Connection))

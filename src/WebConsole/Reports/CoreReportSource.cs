@@ -20,11 +20,7 @@ public sealed class CoreReportSource : IReportSource
     }
 
     /// <summary>Creates the source for a gateway in its current epoch.</summary>
-    public static IReportSource Connect(NodeConfig config)
-    {
-        ArgumentNullException.ThrowIfNull(config);
-        return new CoreReportSource(config);
-    }
+    public static IReportSource Connect(NodeConfig config) => new CoreReportSource(config);
 
     /// <inheritdoc />
     public async Task<IReadOnlyList<DueReport>?> GetDueAsync(CancellationToken cancel) =>
@@ -33,7 +29,6 @@ public sealed class CoreReportSource : IReportSource
     /// <inheritdoc />
     public async Task<RenderedReport> RenderAsync(DueReport report, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(report);
         using var ofTenant = _client.In(report.Tenant);
         using var client = ofTenant.For(report.AsUser());
         var (definition, span) = (report.Definition, new SearchSpan(report.Since, report.Until));

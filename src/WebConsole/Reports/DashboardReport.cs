@@ -46,9 +46,6 @@ public sealed record DashboardReport(
         VotingClient client, DomainDescription domain, Dashboard dashboard, string? filter, SearchSpan span,
         CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(client);
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(dashboard);
         var (where, invalid) = Condition.Read(filter);
         if (invalid is not null) throw new IOException($"The filter is invalid: {invalid}");
         var alarms = new Lazy<Task<AlarmList>>(() => client.GetAlarmsAsync(cancel));

@@ -41,7 +41,6 @@ public sealed record SearchReport(
     public static async Task<RenderedReport> RenderAsync(
         VotingClient cores, string query, string? columns, SearchSpan span, ReportFormat format, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(cores);
         if (ErrorIn(query, columns) is { } error) throw new IOException(error);
         var parsed = Condition.ParseWithStages(query);
         var fields = columns is null

@@ -31,7 +31,6 @@ public static class TeamLinks
     /// <param name="user">The name of the user within the tenant.</param>
     public static (Uri? Link, string? Error) Make(string directory, string tenant, PeopleList users, string user)
     {
-        ArgumentNullException.ThrowIfNull(users);
         return users.Find(user) is null
             ? (null, $"The tenant {tenant} has no user {user}. See: massif user ls --tenant {tenant}")
             : Create(directory, DomainTenant.Qualify(tenant, user), users);

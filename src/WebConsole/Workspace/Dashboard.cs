@@ -22,7 +22,6 @@ public sealed record Dashboard(string Title, string Description, IReadOnlyList<P
     /// <param name="checkQueries">Whether an invalid search or field is an error here. Otherwise only its panel fails.</param>
     public static Dashboard? Parse(string file, string text, ConfigErrors errors, bool checkQueries = false)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Parse(file, text, errors) is not { } map) return null;
         var dashboard = new Dashboard(
             ReadText(map, "title", MaxTitle, null),

@@ -70,7 +70,6 @@ public sealed class Pattern
     /// <summary>Compiles an expression; null with the reason if it cannot be used.</summary>
     public static Pattern? Compile(string text, out string error)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (text.Length > MaxLength)
         {
             error = FormattableString.Invariant($"a regular expression has at most {MaxLength} characters");
@@ -125,7 +124,6 @@ public sealed class Pattern
     /// <summary>Returns the first match that begins at or after a position; null if there is none.</summary>
     public PatternMatch? Match(string text, int start = 0)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (start > text.Length || _required?.OccursIn(text.AsSpan(start)) == false || !_matcher.IsMatch(text, start)) return null;
         return _captures.Run(text, start, out var end) is { } bounds ? new(this, _groups, text, bounds) { ReadUntil = end } : null;
     }

@@ -106,7 +106,6 @@ public sealed class RelpAnswers(int frameMax)
     /// <summary>Adds the answers to the next bytes, at most <see cref="AnswersMax"/>, and returns how many bytes were read.</summary>
     public int Read(ReadOnlySpan<byte> bytes, IList<RelpAnswer> answers)
     {
-        ArgumentNullException.ThrowIfNull(answers);
         var rest = bytes;
         var before = answers.Count;
         while (answers.Count - before < AnswersMax && _reader.Read(ref rest, out _) is not RelpStep.NeedMore and var step)

@@ -28,7 +28,6 @@ public sealed record RelpClaim(int Slot, IReadOnlyList<long> Stored)
     /// <summary>Reverses <see cref="ToBytes"/>; null for any other response, such as that of an earlier release.</summary>
     public static RelpClaim? Parse(string response)
     {
-        ArgumentNullException.ThrowIfNull(response);
         if (!response.StartsWith($"{Granted} ", StringComparison.Ordinal)) return null;
         var numbers = response[(Granted.Length + 1)..].Split(' ')
             .Select(word => long.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1).ToList();

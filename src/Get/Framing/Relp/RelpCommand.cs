@@ -62,7 +62,6 @@ public static class RelpCommand
 
     private static void Write(IBufferWriter<byte> to, int transaction, ReadOnlySpan<byte> command, ReadOnlySpan<byte> data)
     {
-        ArgumentNullException.ThrowIfNull(to);
         Number(to, transaction);
         to.Write(" "u8);
         to.Write(command);

@@ -53,11 +53,7 @@ public sealed partial record PollerOptions(string Name, Uri Url, PollerCredentia
     internal static Uri NoUrl { get; } = new("https://invalid.invalid");
 
     /// <summary>Returns a warning if another collector fetches the same events in another form; otherwise null.</summary>
-    public string? DescribeOverlap(PollerOptions other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return MicrosoftDefinitions.DescribeOverlap(this, other);
-    }
+    public string? DescribeOverlap(PollerOptions other) => MicrosoftDefinitions.DescribeOverlap(this, other);
 
     /// <summary>Reads a name that becomes part of a URL; null if it is missing or wrong.</summary>
     internal static string? ReadWord(YamlMap entry, string key, bool required = true) =>

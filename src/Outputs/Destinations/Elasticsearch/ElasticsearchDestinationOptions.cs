@@ -33,7 +33,6 @@ public sealed partial record ElasticsearchDestinationOptions(HttpSettings Http) 
     /// <summary>Reads the settings.</summary>
     public static ElasticsearchDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var template = map.Flag("template", true);
         return new(HttpSettings.Read(map))
         {
@@ -47,17 +46,12 @@ public sealed partial record ElasticsearchDestinationOptions(HttpSettings Http) 
     /// <inheritdoc />
     public override IOutputFormat Wrap(IOutputFormat format)
     {
-        ArgumentNullException.ThrowIfNull(format);
         if (EnvelopeFormat.HasMember(format, TimeField)) return format;
         return new EnvelopeFormat(format, EnvelopeFormat.IsJson(format) ? AddTime : AsMessage);
     }
 
     /// <inheritdoc />
-    public override IDestination Create(DestinationContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new ElasticsearchDestination(this, context);
-    }
+    public override IDestination Create(DestinationContext context) => new ElasticsearchDestination(this, context);
 
     private static void AddTime(Utf8JsonWriter json, ReadOnlySpan<byte> record, long time, string host)
     {

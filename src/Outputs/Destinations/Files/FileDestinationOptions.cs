@@ -24,7 +24,6 @@ public sealed record FileDestinationOptions(string Path) : DestinationOptions
     /// <summary>Reads the settings.</summary>
     public static FileDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var path = map.Value("path", text => IsFile(text) ? text : null, "an absolute path, such as /var/log/massif/events.jsonl");
         return new(path ?? "")
         {

@@ -49,7 +49,6 @@ public sealed partial record HttpSettings(Uri Url)
     /// <summary>Reads the settings. Jira Cloud takes its API token as the password of a user.</summary>
     public static HttpSettings Read(YamlMap map, bool allowsTokenAsPassword = false)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var url = map.Value("url", UrlOf, "a URL without a user name or query, such as https://siem.example.org:9200");
         var settings = new HttpSettings(url ?? new("https://localhost"))
         {

@@ -66,7 +66,6 @@ public sealed partial record KafkaDestinationOptions(IReadOnlyList<HostPort> Ser
     /// <summary>Reads the settings.</summary>
     public static KafkaDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var servers = map.Values<HostPort>(
             "servers", text => HostPort.TryParse(text, out var server) ? server : null, HostPort.Form, 1, 20);
         var topic = map.Value("topic", text => TopicName().IsMatch(text) ? text : null, "1 to 249 of a-z, A-Z, 0-9, '.', '_' and '-'");

@@ -22,18 +22,11 @@ public sealed record OtlpDestinationOptions(HttpSettings Http) : DestinationOpti
     /// Returns the format itself if its records are LogRecords. The record of another format becomes the body of a LogRecord. Without
     /// this, a receiver would take it and keep nothing, because it must ignore members with unknown names.
     /// </summary>
-    public override IOutputFormat Wrap(IOutputFormat format)
-    {
-        ArgumentNullException.ThrowIfNull(format);
-        return EnvelopeFormat.HasMember(format, "timeUnixNano") ? format : new EnvelopeFormat(format, AsBody);
-    }
+    public override IOutputFormat Wrap(IOutputFormat format) =>
+        EnvelopeFormat.HasMember(format, "timeUnixNano") ? format : new EnvelopeFormat(format, AsBody);
 
     /// <inheritdoc />
-    public override IDestination Create(DestinationContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new OtlpDestination(this, context.Time, context.Limit);
-    }
+    public override IDestination Create(DestinationContext context) => new OtlpDestination(this, context.Time, context.Limit);
 
     private static void AsBody(Utf8JsonWriter json, ReadOnlySpan<byte> record, long time, string host)
     {

@@ -34,7 +34,6 @@ public sealed record QueueAccess
     /// <summary>Reads the settings.</summary>
     public static QueueAccess Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var access = new QueueAccess
         {
             Tls = map.Flag("tls", true),
@@ -55,7 +54,6 @@ public sealed record QueueAccess
     /// <summary>Reports a password that would cross the network without encryption.</summary>
     public void RefuseOpenPassword(YamlMap map, IEnumerable<HostPort> servers)
     {
-        ArgumentNullException.ThrowIfNull(map);
         if (Tls || PasswordFile is null || servers.All(IsHere)) return;
         map.Error("tls", "is false, so the password would be sent without encryption", "true, or a server on a loopback address");
     }

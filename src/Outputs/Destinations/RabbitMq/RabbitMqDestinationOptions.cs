@@ -39,7 +39,6 @@ public sealed partial record RabbitMqDestinationOptions(HostPort Server, string 
     /// <summary>Reads the settings.</summary>
     public static RabbitMqDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var server = map.Value<HostPort?>("server", text => HostPort.TryParse(text, out var found) ? found : null, HostPort.Form);
         var key = map.Value("routing_key", KeyOf, "1 to 150 bytes; the only placeholders are {kind} and {edge}");
         var options = new RabbitMqDestinationOptions(server ?? default, key ?? "")

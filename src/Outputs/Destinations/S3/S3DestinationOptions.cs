@@ -75,7 +75,6 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
     /// <summary>Reads the settings.</summary>
     public static S3DestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var bucket = map.Value("bucket", S3Syntax.BucketOf, "3 to 63 characters of a-z, 0-9, '.' and '-'");
         var endpoint = map.Value("endpoint", S3Syntax.EndpointOf, S3Syntax.EndpointFormat, required: false);
         var region = map.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: !map.Has("endpoint"));

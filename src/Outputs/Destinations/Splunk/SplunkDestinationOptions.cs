@@ -35,7 +35,6 @@ public sealed record SplunkDestinationOptions(HttpSettings Http) : DestinationOp
     /// <summary>Reads the settings.</summary>
     public static SplunkDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var minutes = TimeSpan.FromMinutes(1);
         var options = new SplunkDestinationOptions(HttpSettings.Read(map))
         {
@@ -53,17 +52,12 @@ public sealed record SplunkDestinationOptions(HttpSettings Http) : DestinationOp
     /// <summary>Returns a format that writes the members <c>host</c> and <c>event</c>. The destination writes the others.</summary>
     public override IOutputFormat Wrap(IOutputFormat format)
     {
-        ArgumentNullException.ThrowIfNull(format);
         var isJson = EnvelopeFormat.IsJson(format);
         return new EnvelopeFormat(format, (json, record, _, host) => WriteMembers(json, record, Host ?? host, isJson));
     }
 
     /// <inheritdoc />
-    public override IDestination Create(DestinationContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new SplunkDestination(this, context.Time, context.Limit);
-    }
+    public override IDestination Create(DestinationContext context) => new SplunkDestination(this, context.Time, context.Limit);
 
     private static void WriteMembers(Utf8JsonWriter json, ReadOnlySpan<byte> record, string host, bool isJson)
     {

@@ -78,7 +78,6 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
     /// <summary>Reads the settings.</summary>
     public static SyslogDestinationOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var host = map.Value("host", text => IsHost(text) ? text : null, "a host name or IP address");
         var protocol = map.Enum<SyslogProtocol>("protocol", SyslogProtocol.Tcp);
         var port = (int)map.Integer("port", 1, 65535, protocol == SyslogProtocol.Tls ? 6514 : 514);

@@ -34,27 +34,19 @@ public sealed record WebhookDestinationOptions(HttpSettings Http) : DestinationO
     internal string MediaType { get; private init; } = "application/json";
 
     /// <summary>Reads the settings.</summary>
-    public static WebhookDestinationOptions Read(YamlMap map)
-    {
-        ArgumentNullException.ThrowIfNull(map);
-        return new(HttpSettings.Read(map)) { Body = map.Enum<WebhookBody>("body", WebhookBody.Array) };
-    }
+    public static WebhookDestinationOptions Read(YamlMap map) =>
+        new(HttpSettings.Read(map)) { Body = map.Enum<WebhookBody>("body", WebhookBody.Array) };
 
     /// <summary>Returns a format that can stand in the body: in an array, text becomes a JSON string.</summary>
     public override IOutputFormat Wrap(IOutputFormat format)
     {
-        ArgumentNullException.ThrowIfNull(format);
         return Body != WebhookBody.Array || EnvelopeFormat.IsJson(format)
             ? format
             : new EnvelopeFormat(format, static (json, record, _, _) => EnvelopeFormat.WriteText(json, record));
     }
 
     /// <inheritdoc />
-    public override IDestination Create(DestinationContext context)
-    {
-        ArgumentNullException.ThrowIfNull(context);
-        return new WebhookDestination(this, context.Time, context.Limit);
-    }
+    public override IDestination Create(DestinationContext context) => new WebhookDestination(this, context.Time, context.Limit);
 
     /// <summary>Applies the defaults of a format: IDMEF receivers expect one uncompressed message per request.</summary>
     internal WebhookDestinationOptions For(IOutputFormat format, YamlMap map) => this with

@@ -59,7 +59,6 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     /// <summary>Reads the recipients and the server, and leaves the other settings to a function.</summary>
     internal static MailOptions Read(YamlMap map, Func<YamlMap, NotificationSettings> readSettings)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var addresses = map.Value("address", MailAddresses.Parse, MailAddresses.ListForm) ?? [];
         var (host, port) = map.Value("server", ServerOf, ServerForm, required: false) ?? new("localhost", null);
         var isHere = IsHere(host);

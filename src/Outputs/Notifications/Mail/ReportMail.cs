@@ -29,7 +29,6 @@ public static class ReportMail
     /// <summary>Reads the recipients and the server from a YAML file. Returns null after adding errors.</summary>
     public static MailOptions? Load(string path, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         if (YamlDocument.Load(path, errors) is not { } map) return null;
         var options = MailOptions.Read(map, _ => new());
         map.End();
@@ -40,8 +39,6 @@ public static class ReportMail
     /// <exception cref="DestinationException">The attempt failed, and a later one may succeed.</exception>
     public static async Task<string?> SendAsync(MailOptions options, RenderedReport report, string fileName, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(report);
         var sender = new MailSender(options, TimeProvider.System);
         using var mail = Create(sender, report, fileName, MimeUtils.GenerateMessageId(sender.Host));
         var refused = new List<RefusedRecipient>();

@@ -16,7 +16,6 @@ public sealed partial record MatrixOptions(NotificationSettings Settings, HttpSe
     /// <summary>Reads the settings.</summary>
     public static MatrixOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var http = HttpSettings.Read(map) with { Gzip = false };
         if (http.TokenFile is null) map.Error("token_file", "is missing");
         var room = map.Text("room", pattern: RoomName(), allowed: "a room ID (!abc:example.org) or alias (#alerts:example.org)");

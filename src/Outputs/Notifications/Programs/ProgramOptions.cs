@@ -18,7 +18,6 @@ public sealed partial record ProgramOptions(NotificationSettings Settings, strin
     /// <summary>Reads the settings.</summary>
     public static ProgramOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var path = map.Text("path", pattern: FullPath(), allowed: "an absolute path on the gateway");
         var hash = map.Text("sha256", pattern: Hash(), allowed: "64 hex digits, as printed by sha256sum");
         return new(NotificationSettings.Read(map), path, hash.ToLowerInvariant())

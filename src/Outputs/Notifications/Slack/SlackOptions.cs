@@ -17,7 +17,6 @@ public sealed record SlackOptions(NotificationSettings Settings, string UrlFile)
     /// <summary>Reads the settings.</summary>
     public static SlackOptions Read(YamlMap map)
     {
-        ArgumentNullException.ThrowIfNull(map);
         var file = SecretUrl.FileOf(map);
         return new(NotificationSettings.Read(map), file) { CaFile = HttpSettings.FileOf(map, "ca_file") };
     }

@@ -12,11 +12,8 @@ public sealed record WebhookOptions(NotificationSettings Settings, HttpSettings 
     public override string Target => Http.Target;
 
     /// <summary>Reads the settings.</summary>
-    public static WebhookOptions Read(YamlMap map)
-    {
-        ArgumentNullException.ThrowIfNull(map);
-        return new(NotificationSettings.Read(map), HttpSettings.Read(map) with { Gzip = map.Flag("gzip", false) });
-    }
+    public static WebhookOptions Read(YamlMap map) =>
+        new(NotificationSettings.Read(map), HttpSettings.Read(map) with { Gzip = map.Flag("gzip", false) });
 
     /// <inheritdoc />
     internal override ITransport CreateTransport(DestinationContext context) => new WebhookTransport(Http, context.Time, context.Limit);

@@ -83,7 +83,6 @@ public sealed partial class BroadcastProtocol : IStateSink
     /// </remarks>
     public void Snapshot(SnapshotWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         (_snapshot, _movedBytes) = (writer, 0);
         Core.Snapshot(this);
         foreach (var delivered in _notDurable) writer.Append((byte)BroadcastRecord.Delivered, delivered.Body);
@@ -99,7 +98,6 @@ public sealed partial class BroadcastProtocol : IStateSink
     /// <inheritdoc />
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         var (constants, replicas) = (_domain.Protocol, _domain.Replicas.Count);
         bound.Add("windows, votes and digests of the incarnations of streams",
             BroadcastMemory.BytesOf(Core.Bound(Streams), OptionsOf(_domain), replicas));

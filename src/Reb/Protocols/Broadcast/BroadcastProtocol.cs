@@ -34,8 +34,6 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Creates the protocol for one replica. It runs while the start is settled (R13).</summary>
     public BroadcastProtocol(IKernel kernel, StartProtocol start)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(start);
         (_kernel, _domain, _start) = (kernel, kernel.Parts.Domain, start);
         Core = new(kernel.Self, _domain.Quorums, OptionsOf(_domain));
         _payloads = new(kernel.Journal, _domain.Protocol.CheckpointInterval, _domain.Protocol.PayloadMemoryMebibytes * 1024L * 1024);

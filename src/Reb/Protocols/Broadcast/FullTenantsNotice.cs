@@ -14,7 +14,6 @@ public static class FullTenantsNotice
     /// <summary>Returns the body for the numbers of some tenants.</summary>
     public static byte[] Build(IReadOnlyList<ushort> tenants)
     {
-        ArgumentNullException.ThrowIfNull(tenants);
         var body = new byte[sizeof(ushort) * tenants.Count];
         for (var i = 0; i < tenants.Count; i++)
             BinaryPrimitives.WriteUInt16LittleEndian(body.AsSpan(sizeof(ushort) * i), tenants[i]);

@@ -21,7 +21,6 @@ public sealed class PastEpochs : IProtocol
     /// <summary>Opens the journals of earlier epochs that are on the disk.</summary>
     public PastEpochs(IKernel kernel)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
         _kernel = kernel;
         LogIndexFiles.DeleteOrphans(kernel.Parts.Disk);
         _epochs = [.. Journal.EpochsOn(kernel.Parts.Disk).Where(epoch => epoch < kernel.Parts.Domain.Epoch).OrderDescending()
@@ -59,13 +58,8 @@ public sealed class PastEpochs : IProtocol
     /// <param name="next">The kernel of the next epoch.</param>
     /// <param name="broadcast">The broadcast of this epoch. Its replica has stopped, and all its records are durable.</param>
     /// <param name="transfer">The state transfer of this epoch.</param>
-    public PastEpochs ContinueIn(IKernel next, BroadcastProtocol broadcast, TransferProtocol transfer)
-    {
-        ArgumentNullException.ThrowIfNull(next);
-        ArgumentNullException.ThrowIfNull(broadcast);
-        ArgumentNullException.ThrowIfNull(transfer);
-        return new(next, [new(_kernel.Journal, broadcast.Payloads, transfer.Checkpoints), .. _epochs]);
-    }
+    public PastEpochs ContinueIn(IKernel next, BroadcastProtocol broadcast, TransferProtocol transfer) =>
+        new(next, [new(_kernel.Journal, broadcast.Payloads, transfer.Checkpoints), .. _epochs]);
 
     /// <summary>Deletes these journals.</summary>
     public void DropAll()

@@ -40,7 +40,6 @@ public sealed class DivergenceProtocol : IProtocol
     /// <param name="lastAlarmOf">Returns the agreed time of the last alarm about a node; 0 for none.</param>
     public DivergenceProtocol(IKernel kernel, OrderProtocol order, Func<ushort, long> lastAlarmOf)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
         (_kernel, _domain, _order, _lastAlarmOf) = (kernel, kernel.Parts.Domain, order, lastAlarmOf);
         _comparison = new(kernel.Self, _domain.Quorums);
         _onSamples = kernel.VerdictsOn("state_samples");

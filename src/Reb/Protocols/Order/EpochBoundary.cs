@@ -72,7 +72,6 @@ public sealed class EpochBoundary
     /// <summary>A core that is in the next epoch has shown its description.</summary>
     public void OnShown(ShownDescription shown)
     {
-        ArgumentNullException.ThrowIfNull(shown);
         if (shown.IsTrue) _shown = shown.Text;
     }
 
@@ -188,7 +187,6 @@ public sealed class EpochBoundary
     /// <param name="seen">The hash of the state that the operator saw here before; null for none.</param>
     public string? Restart(SignedText decision, ReadOnlyMemory<byte> state, Digest? seen)
     {
-        ArgumentNullException.ThrowIfNull(decision);
         if (Restarts) return decision.Digest == _lastDecision!.Digest ? null : "this core has started a different restart";
         if (new OperatorRequests(_domain).Read(decision.ToBytes(), out var refusal) is null) return refusal;
         if (OperatorRequests.RestartOf(decision) != Digest.Of(state.Span)) return "the description refers to a different state";

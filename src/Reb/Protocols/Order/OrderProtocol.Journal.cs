@@ -80,7 +80,6 @@ public sealed partial class OrderProtocol : IOrderStateSink
     /// <inheritdoc />
     public void Snapshot(SnapshotWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         _snapshot = writer;
         Core.Snapshot(this);
         _snapshot = null;

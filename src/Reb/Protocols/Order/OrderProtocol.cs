@@ -44,11 +44,6 @@ public sealed partial class OrderProtocol : IProtocol
     /// <summary>Makes the protocol for one replica.</summary>
     public OrderProtocol(IKernel kernel, StartProtocol start, BroadcastProtocol broadcast, TransferProtocol transfer, PastEpochs past)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(start);
-        ArgumentNullException.ThrowIfNull(broadcast);
-        ArgumentNullException.ThrowIfNull(transfer);
-        ArgumentNullException.ThrowIfNull(past);
         (_kernel, _start, _broadcast, _past) = (kernel, start, broadcast, past);
         broadcast.HoldsUntilOrdered = true;
         broadcast.Core.AwaitOrder();
@@ -275,7 +270,6 @@ public sealed partial class OrderProtocol : IProtocol
     /// <inheritdoc />
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         var replicas = _kernel.Parts.Domain.Replicas.Count;
         bound.Add("messages of the total order, by replica", replicas, MessagesPerReplica * Frames.MaxLength);
         bound.Add("decided cuts that wait for their batches", new OrderOptions().WaitingCutsMax, replicas * ReportBytes);

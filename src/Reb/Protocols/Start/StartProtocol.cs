@@ -21,7 +21,6 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     /// <summary>Creates the protocol for one replica.</summary>
     public StartProtocol(IKernel kernel)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
         var domain = kernel.Parts.Domain;
         _kernel = kernel;
         IsHeld = kernel.Parts.IsRestored && domain.Epoch == 1;

@@ -35,8 +35,6 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     /// <summary>Creates the protocol for one replica.</summary>
     public TransferProtocol(IKernel kernel, BroadcastProtocol broadcast)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(broadcast);
         (_kernel, _broadcast, _core) = (kernel, broadcast, broadcast.Core);
         _checkpoints = new(kernel.Journal, kernel.Parts.Domain.Protocol.CheckpointInterval);
         kernel.Journal.Index.Add(new CheckpointIndex(_checkpoints));
@@ -126,7 +124,6 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     /// <inheritdoc />
     public void AddTo(MemoryBound bound)
     {
-        ArgumentNullException.ThrowIfNull(bound);
         bound.Add("descriptions of stored checkpoints", _broadcast.IncarnationsMax * CheckpointRetention.Most, CheckpointBytes);
         bound.Add("chained digests of incarnations that catch up", _broadcast.IncarnationsMax, _core.CatchUpBytesMax);
     }

@@ -25,9 +25,6 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
     /// <summary>Creates the protocol for one replica.</summary>
     public VoterProtocol(IKernel kernel, StartProtocol start, BroadcastProtocol broadcast)
     {
-        ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(start);
-        ArgumentNullException.ThrowIfNull(broadcast);
         var domain = kernel.Parts.Domain;
         (_kernel, _start, _broadcast, _table) = (kernel, start, broadcast, new(kernel.Self, domain.Quorums));
         _onState = kernel.VerdictsOn("voter_state");

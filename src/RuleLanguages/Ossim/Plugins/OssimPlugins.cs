@@ -44,7 +44,6 @@ public sealed class OssimPlugins
     /// <param name="errors">Gets the mistakes.</param>
     public static OssimPlugins? Parse(string file, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         var plugins = root.Maps("plugins", 1, ItemsMax).Select(ReadPlugin).ToList();
@@ -66,11 +65,7 @@ public sealed class OssimPlugins
     ]);
 
     /// <summary>Returns these plugins, and after them those of another file.</summary>
-    public OssimPlugins Before(OssimPlugins others)
-    {
-        ArgumentNullException.ThrowIfNull(others);
-        return new([.. Plugins, .. others.Plugins]);
-    }
+    public OssimPlugins Before(OssimPlugins others) => new([.. Plugins, .. others.Plugins]);
 
     private static Plugin ReadPlugin(YamlMap map)
     {

@@ -29,7 +29,6 @@ public sealed class SigmaPipeline
     /// <param name="errors">Gets the mistakes.</param>
     public static SigmaPipeline? Parse(string file, string text, ConfigErrors errors)
     {
-        ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         root.Text("name", "");

@@ -101,7 +101,6 @@ public sealed class ColdWorld : IDisposable
     /// <param name="lines">Receives the trace as text; null if nobody reads it.</param>
     public static SeedOutcome Run(RunSettings settings, Action<string>? lines = null)
     {
-        ArgumentNullException.ThrowIfNull(settings);
         var prng = new Prng(settings.Seed);
         return Run(settings, prng, prng.Fork, lines);
     }
