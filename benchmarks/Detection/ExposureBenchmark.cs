@@ -2,8 +2,8 @@ using System.Diagnostics;
 using Massif.Analysis.Exposure;
 using Massif.Analysis.Inventory;
 using Massif.Analysis.Traffic;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Benchmarks;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Benchmarks;
 

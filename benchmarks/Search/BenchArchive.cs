@@ -4,10 +4,10 @@ using System.Text;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
 
 namespace Massif.Benchmarks;
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Benchmarks;
 

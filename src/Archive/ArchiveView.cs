@@ -3,7 +3,7 @@ using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Archive.Search;
 using Massif.Events;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive;
 

@@ -4,9 +4,9 @@ using Massif.Archive.Blocks;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
-using Massif.Cep.Stages;
-using Massif.Cep.Results;
 using Massif.Events;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Archive;
 

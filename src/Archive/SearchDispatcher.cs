@@ -2,7 +2,7 @@ using System.Text.Json;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
-using Massif.Cep.Stages;
+using Massif.Query.Stages;
 
 namespace Massif.Archive;
 

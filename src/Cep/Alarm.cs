@@ -4,13 +4,9 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Unicode;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
-
-/// <summary>One field in the key of an alarm.</summary>
-/// <param name="Field">ECS name of the field.</param>
-/// <param name="Value">Its value; bytes that are not UTF-8 appear as U+FFFD.</param>
-public readonly record struct AlarmKeyField(string Field, string Value);
 
 /// <summary>A revision of an alarm, which is one attack: what one rule found for one key. It is immutable.</summary>
 public sealed class Alarm

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

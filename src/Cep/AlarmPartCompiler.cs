@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Query;
 
 namespace Massif.Cep;
 

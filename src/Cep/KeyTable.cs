@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>State of one rule for the live events of all edges, or for the replayed events of one edge, with one window per key.</summary>

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>The state of a key: its events in the order of time.</summary>

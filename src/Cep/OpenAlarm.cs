@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Query;
 
 namespace Massif.Cep;
 

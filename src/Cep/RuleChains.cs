@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>The graph of rules that count the alarms of other rules.</summary>

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using Massif.Cep.Intel;
-using Massif.Cep.Tables;
+using Massif.Query;
+using Massif.Query.Intel;
+using Massif.Query.Tables;
 
 namespace Massif.Cep;
 

@@ -5,6 +5,7 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Mcp;
 

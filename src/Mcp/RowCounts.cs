@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Massif.Cep.Stages;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Mcp;

@@ -102,7 +102,7 @@ internal static partial class SearchTools
             ? TimeZones.Find(name) ?? throw Failure.Invalid($"timezone: must be {TimeZones.AllowedHere}.")
             : null;
         var (since, until) = call.ReadRange(now, zone);
-        var query = UserQuery.Parse(typed, advice, Cep.SearchMoment.At(now, zone));
+        var query = UserQuery.Parse(typed, advice, Massif.Query.SearchMoment.At(now, zone));
         if (query.StrictError is { } error) throw Failure.Invalid($"query: {error}");
         if (WiderRange.For(query.Condition, since, until, now) is not null) answer.Warn(WiderRange.Warning);
         return (query, new()

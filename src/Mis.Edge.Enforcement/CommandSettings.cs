@@ -1,7 +1,7 @@
 using System.Globalization;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

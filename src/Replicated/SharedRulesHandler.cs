@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Rules;

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 using static System.FormattableString;
 
 namespace Massif.RuleFiles;

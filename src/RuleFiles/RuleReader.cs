@@ -1,8 +1,9 @@
 using System.Globalization;
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.RuleFiles;
 

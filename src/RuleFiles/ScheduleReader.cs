@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 
 namespace Massif.RuleFiles;
 

@@ -1,6 +1,6 @@
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Tests;
 

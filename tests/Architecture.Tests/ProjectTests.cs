@@ -8,28 +8,15 @@ public sealed class ProjectTests
         ["xunit", "Microsoft.NET.Test.Sdk", "FsCheck", "Shouldly", "coverlet", "Moq", "NSubstitute", "FluentAssertions"];
 
     [Fact]
-    public void References_are_those_of_the_table_in_the_architecture_document()
+    public void A_project_references_only_those_above_it_in_the_architecture_document()
     {
-        var table = ReferenceTable.Read();
-        var errors = new List<string>();
-        foreach (var project in Repository.Projects)
-        {
-            if (!table.TryGetValue(project.Name, out var row))
-            {
-                errors.Add($"{project.Name} is not in the table");
-                continue;
-            }
-
-            errors.AddRange(project.References.Except(row.References)
-                .Select(extra => $"{project.Name} references {extra}, the table does not allow it"));
-            errors.AddRange(row.References.Except(project.References)
-                .Select(missing => $"{project.Name} does not reference {missing}, as the table says"));
-        }
-
-        errors.AddRange(table.Keys.Except(Repository.Projects.Select(project => project.Name))
-            .Select(name => $"the table has {name}, which is no project"));
-        Assert.True(errors.Count == 0, string.Join(Environment.NewLine, errors));
+        var table = ReferenceTable.Read().ConvertAll(row => row.Project);
+        Assert.Equal(Repository.Projects.Select(project => project.Name).Order(), table.Order());
+        Assert.All(Repository.Projects, project => Assert.Empty(project.References.Except(table.Take(table.IndexOf(project.Name)))));
     }
+
+    [Fact]
+    public void The_archive_filters_without_the_correlation_engine() => Assert.DoesNotContain("Cep", DependenciesOf("Archive"));
 
     [Fact]
     public void A_project_declares_each_project_that_its_assembly_uses()
@@ -41,18 +28,14 @@ public sealed class ProjectTests
         Assert.True(errors.Count == 0, string.Join(Environment.NewLine, errors));
     }
 
-    [Fact]
-    public void No_project_references_itself_through_others() =>
-        Assert.All(Repository.Projects, project => Assert.DoesNotContain(project.Name, DependenciesOf(project.Name)));
-
     /// <summary>The warden is trusted, so the code that it can load stays small.</summary>
     [Fact]
     public void The_warden_depends_on_no_node_no_actor_library_and_no_importer()
     {
         string[] allowed =
         [
-            "Analysis", "Cep", "Client", "Configuration", "Contracts", "Domain", "Events", "Ledger", "Provisioning", "Reb.Protocol",
-            "RuleFiles", "Storage", "Telemetry", "Vault",
+            "Analysis", "Cep", "Client", "Configuration", "Contracts", "Domain", "Events", "Ledger", "Provisioning", "Query",
+            "Reb.Protocol", "RuleFiles", "Storage", "Telemetry", "Vault",
         ];
         Assert.Equal(allowed, DependenciesOf("Warden").Order(StringComparer.Ordinal));
         Assert.DoesNotContain(allowed.Append("Warden").SelectMany(UsedBy), IsAkka);
@@ -97,7 +80,7 @@ public sealed class ProjectTests
     public void Deterministic_projects_have_the_ban_list_switched_on()
     {
         var declared = Repository.Projects.Where(project => project.IsDeterministic).Select(project => project.Name).Order();
-        var wanted = ReferenceTable.Read().Values.Where(row => row.IsDeterministic).Select(row => row.Project).Order();
+        var wanted = ReferenceTable.Read().Where(row => row.IsDeterministic).Select(row => row.Project).Order();
         Assert.Equal(wanted, declared);
     }
 
@@ -137,6 +120,7 @@ public sealed class ProjectTests
     [InlineData("Mis.Edge.Inputs")]
     [InlineData("Mis.Edge.Processing")]
     [InlineData("Mis.Edge.Settings")]
+    [InlineData("Query")]
     [InlineData("Reb")]
     [InlineData("Reb.Protocol")]
     [InlineData("Replicated")]

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
 using Massif.Events;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Tests;
 

@@ -1,7 +1,7 @@
 using Massif.Archive.Members;
 using Massif.Archive.Search;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Tests;
 

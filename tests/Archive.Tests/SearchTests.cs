@@ -1,8 +1,8 @@
 using System.Globalization;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
-using Massif.Cep.Results;
 using Massif.Events;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Tests;
 

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Tests;
 

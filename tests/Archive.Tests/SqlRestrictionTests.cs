@@ -1,5 +1,5 @@
 using Massif.Archive.Search;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Tests;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Tests;
 

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep.Tests;
 
 /// <summary>Rules that count the alarms of other rules.</summary>

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep.Tests;
 
 public sealed class CorrelationLimitsTests

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep.Tests;
 

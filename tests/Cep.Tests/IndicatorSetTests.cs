@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
-using Massif.Cep.Intel;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Cep.Tests;
 

@@ -5,10 +5,10 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
-using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
+using Massif.Query;
 
 namespace Massif.Tests.Support;
 

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Mis.Core.Tests;
 

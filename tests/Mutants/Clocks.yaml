@@ -23,14 +23,14 @@
 
 - name: Weeks start on Monday below level 4
   patches:
-    - file: src/Cep/Stages/Parsing/StageTimes.cs
+    - file: src/Query/Stages/Parsing/StageTimes.cs
       find: 'if (context.Dialect >= Dialect.Decoded) return context.Zone'
       replace: 'if (context.Dialect >= Dialect.Typed) return context.Zone'
   test: StageTimeTests.Weeks_start_on_Thursday_only_in_the_released_dialect
 
 - name: Every day has 24 hours
   patches:
-    - file: src/Cep/Times/ZoneOffsets.cs
+    - file: src/Query/Times/ZoneOffsets.cs
       find: 'length <= Hour ? time - elapsed'
       replace: 'length <= Day ? time - elapsed'
   test: StageTimeTests.Days_and_weeks_follow_the_zone

@@ -59,7 +59,7 @@
 
 - name: A header is tested at any cost
   patches:
-    - file: src/Cep/Conditions/Condition.cs
+    - file: src/Query/Conditions/Condition.cs
       find: ' && test.Steps(EventWord.LengthMax) <= MaxHeaderSteps'
       replace: ''
   test: FuelTests.A_costly_test_of_the_header_needs_fuel_too

@@ -2,35 +2,35 @@
 
 - name: Level 3 knows the stages of level 4
   patches:
-    - file: src/Cep/Stages/Parsing/StageParser.cs
+    - file: src/Query/Stages/Parsing/StageParser.cs
       find: 'dialect >= Dialect.Decoded ? DecodedNames'
       replace: 'dialect >= Dialect.Typed ? DecodedNames'
   test: RowStageTests.Level_3_answers_as_it_was_released
 
 - name: A part has its rows in the order of the scan
   patches:
-    - file: src/Cep/Stages/Collectors/AllRows.cs
+    - file: src/Query/Stages/Collectors/AllRows.cs
       find: 'if (isCanonical) _rows.Sort(order);'
       replace: 'if (!isCanonical) _rows.Sort(order);'
   test: RowStageModelTests.Eventstats_adds_the_aggregates_of_the_whole_group
 
 - name: A window runs against the order of the rows
   patches:
-    - file: src/Cep/Stages/Collectors/AllRows.cs
+    - file: src/Query/Stages/Collectors/AllRows.cs
       find: 'in _rows.Index().GroupBy('
       replace: 'in Enumerable.Reverse(_rows).Index().GroupBy('
   test: RowStageModelTests.Streamstats_adds_the_aggregates_of_a_window
 
 - name: The rows of one event are tied
   patches:
-    - file: src/Cep/Stages/Parsing/ExpandParser.cs
+    - file: src/Query/Stages/Parsing/ExpandParser.cs
       find: 'scope.Order.ThenBy(indexSlot)'
       replace: 'scope.Order.ThenBy(factorSlot)'
   test: RowStageModelTests.Mvexpand_makes_a_row_for_each_item
 
 - name: A transaction outlasts its span
   patches:
-    - file: src/Cep/Stages/Collectors/Transactions.cs
+    - file: src/Query/Stages/Collectors/Transactions.cs
       find: 'TimeOf(open[0]) > rules.SpanMax'
       replace: 'TimeOf(open[^1]) > rules.SpanMax'
   test: RowStageModelTests.Transaction_joins_successive_events

@@ -103,7 +103,7 @@
 
 - name: A row lacks the channels of its group
   patches:
-    - file: src/Cep/Stages/Parsing/OriginTrace.cs
+    - file: src/Query/Stages/Parsing/OriginTrace.cs
       find: 'own.WithChannelsOf(group)'
       replace: 'own'
   test: ScheduledAlarmTests.An_alarm_has_the_channels_of_all_events_that_had_an_effect_on_its_row

@@ -37,14 +37,14 @@
 
 - name: A table can repeat a key
   patches:
-    - file: src/Cep/Tables/LookupTable.cs
+    - file: src/Query/Tables/LookupTable.cs
       find: 'if (key.SequenceEqual(previous))'
       replace: 'if (key.SequenceEqual("never"u8))'
   test: TableTests.The_cores_check_the_content_and_keep_the_last_good_table
 
 - name: The rows of a table need no order
   patches:
-    - file: src/Cep/Tables/LookupTable.cs
+    - file: src/Query/Tables/LookupTable.cs
       find: 'key.SequenceCompareTo(previous) < 0'
       replace: 'key.SequenceCompareTo(previous) == 0'
   test: TableTests.The_cores_check_the_content_and_keep_the_last_good_table

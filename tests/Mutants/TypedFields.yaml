@@ -9,7 +9,7 @@
 
 - name: The outline misses an escaped item
   patches:
-    - file: src/Cep/Conditions/RuleOutline.cs
+    - file: src/Query/Conditions/RuleOutline.cs
       find: '!label.IsEmpty && AnyItem'
       replace: 'label.IsEmpty && AnyItem'
   test: TypedFieldTests.Escapes_hide_no_item

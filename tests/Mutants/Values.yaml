@@ -2,7 +2,7 @@
 
 - name: A word finds the level of an event that has none
   patches:
-    - file: src/Cep/Words/AllValueTests.cs
+    - file: src/Query/Words/AllValueTests.cs
       find: 'is >= 0 and not Notice and var severity'
       replace: 'is >= 0 and not (Notice + 8) and var severity'
   test: ShipperLevelTests.The_level_is_a_value
@@ -17,7 +17,7 @@
 
 - name: The name of a process is compared with its whole path
   patches:
-    - file: src/Cep/Decoded/WindowsNames.cs
+    - file: src/Query/Decoded/WindowsNames.cs
       find: 'Holds(ReadOnlySpan<byte> text) => test.Holds(FileNameOf(text));'
       replace: 'Holds(ReadOnlySpan<byte> text) => test.Holds(text);'
   test: WindowsNameTests.A_started_process_is_found
@@ -25,7 +25,7 @@
 
 - name: A backslash in XML is taken for an escape
   patches:
-    - file: src/Cep/Words/Unescaped.cs
+    - file: src/Query/Words/Unescaped.cs
       find: 'onlyEntities: true'
       replace: 'onlyEntities: false'
   test: SearchOracleTests.A_seed_that_has_failed_passes

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Massif.Cep;
+using Massif.Query;
 using Massif.RuleFiles;
 using Massif.RuleLanguages.Tests.Sigma;
 

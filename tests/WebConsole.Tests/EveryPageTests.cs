@@ -1,9 +1,9 @@
 using System.Text;
 using Massif.Admin;
-using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

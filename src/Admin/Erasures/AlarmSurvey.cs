@@ -1,10 +1,10 @@
 using System.Text;
-using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query.Erasures;
 
 namespace Massif.Admin;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Admin;

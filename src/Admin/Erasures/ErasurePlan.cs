@@ -1,11 +1,11 @@
-using Massif.Cep;
-using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
+using Massif.Query;
+using Massif.Query.Erasures;
 
 namespace Massif.Admin;
 

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Admin;

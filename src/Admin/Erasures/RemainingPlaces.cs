@@ -1,7 +1,7 @@
-using Massif.Cep.Erasures;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Admin;

@@ -1,5 +1,5 @@
-using Massif.Cep.Erasures;
 using Massif.Events;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Admin;

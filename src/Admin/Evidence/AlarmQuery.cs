@@ -2,6 +2,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Cep.Schedules;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -1,7 +1,7 @@
 using Massif.Analysis.Exposure;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Admin;
 

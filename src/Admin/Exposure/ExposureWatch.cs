@@ -6,6 +6,7 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Admin;
 

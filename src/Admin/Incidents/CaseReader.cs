@@ -4,6 +4,7 @@ using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 using static System.FormattableString;
 
 namespace Massif.Admin;

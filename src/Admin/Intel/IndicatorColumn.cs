@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Massif.Cep.Intel;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using CsvHelper;
 using CsvHelper.Configuration;
-using Massif.Cep.Intel;
+using Massif.Query.Intel;
 using static Massif.Admin.IndicatorLines;
 
 namespace Massif.Admin;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

@@ -1,5 +1,5 @@
-using Massif.Cep.Intel;
 using Massif.Configuration;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

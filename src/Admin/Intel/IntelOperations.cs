@@ -1,8 +1,8 @@
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

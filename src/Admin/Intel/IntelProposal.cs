@@ -1,6 +1,6 @@
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

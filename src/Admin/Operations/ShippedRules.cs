@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Domain;
+using Massif.Query;
 using Massif.RuleFiles;
 using Massif.RuleLanguages;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Client;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -1,8 +1,8 @@
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Admin;
 

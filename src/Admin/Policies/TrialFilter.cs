@@ -1,9 +1,9 @@
 using System.Net;
 using Massif.Analysis.Policies;
 using Massif.Analysis.Traffic;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -1,6 +1,6 @@
 using Massif.Analysis.Traffic;
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 using static Massif.Admin.TrialFilter;
 
 namespace Massif.Admin;

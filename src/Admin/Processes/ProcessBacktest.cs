@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -45,7 +45,7 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
                 var applied = await AssetClient.ReadTextAsync(client, cancel);
                 CheckBase(RulesDecision.Parse(signed).Replaces ?? "", RulesDecision.HashOf(applied.Text));
                 return AssetReader.Parse("proposal", text, errors) is { } assets
-                    ? AssetChanges.Between(AssetClient.Parse(applied) ?? Cep.Assets.None, assets).Select(ChangeWording.Of)
+                    ? AssetChanges.Between(AssetClient.Parse(applied) ?? Massif.Query.Assets.None, assets).Select(ChangeWording.Of)
                     : null;
             case DecisionKind.Outputs:
                 if (await client.GetOutputsAsync(cancel) is not { } list) throw context.Unknown("the outputs");
@@ -63,7 +63,7 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
                     throw context.Unknown("the response policy");
                 if (PolicyDecision.Parse(signed, errors) is not { } replacement) return null;
                 CheckBase($"{replacement.Replaces}", $"{response.Revision}");
-                var known = await AssetClient.ReadAsync(client, cancel) ?? Cep.Assets.None;
+                var known = await AssetClient.ReadAsync(client, cancel) ?? Massif.Query.Assets.None;
                 return PolicyReader.Parse("proposal", text, known, errors) is { } policy ? PolicyFile.Describe(policy) : null;
             case DecisionKind.Diversity:
                 if (await DiversityClient.ReadAsync(client, cancel) is not { } images) throw context.Unknown("the image pool");

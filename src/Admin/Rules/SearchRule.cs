@@ -4,10 +4,11 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Cep.Lint;
-using Massif.Cep.Stages;
 using Massif.Client.Queries;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 using Massif.RuleFiles;
 
 namespace Massif.Admin;

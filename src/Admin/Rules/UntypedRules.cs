@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.Admin;

@@ -1,9 +1,9 @@
 using Massif.Analysis.Inventory;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Admin;
 

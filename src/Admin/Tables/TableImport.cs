@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Cep.Tables;
+using Massif.Query.Tables;
 
 namespace Massif.Admin;
 

@@ -1,6 +1,6 @@
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Tables;
 
 namespace Massif.Admin;
 

@@ -4,6 +4,7 @@ using Massif.Cep.Level3;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Admin;
 

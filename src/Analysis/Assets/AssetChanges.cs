@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis;
 

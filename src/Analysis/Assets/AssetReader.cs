@@ -1,6 +1,6 @@
 using System.Globalization;
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 
 namespace Massif.Analysis;
 

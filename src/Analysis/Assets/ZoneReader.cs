@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 
 namespace Massif.Analysis;
 

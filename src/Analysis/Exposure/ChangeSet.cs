@@ -1,5 +1,5 @@
 using Massif.Analysis.Inventory;
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Analysis.Exposure;
 

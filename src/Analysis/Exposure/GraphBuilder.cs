@@ -2,6 +2,7 @@ using Massif.Analysis.Inventory;
 using Massif.Analysis.Traffic;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 using static Massif.Analysis.Exposure.AttackGraph;
 
 namespace Massif.Analysis.Exposure;

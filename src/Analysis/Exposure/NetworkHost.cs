@@ -1,6 +1,6 @@
 using Massif.Analysis.Inventory;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Analysis.Exposure;
 

@@ -2,6 +2,7 @@ using Massif.Analysis.Inventory;
 using Massif.Analysis.Traffic;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Analysis.Exposure;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Nftables;
 

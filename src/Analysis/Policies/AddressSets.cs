@@ -1,7 +1,7 @@
 using System.Net;
 using System.Numerics;
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Policies;
 

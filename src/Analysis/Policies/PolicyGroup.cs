@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Policies;
 

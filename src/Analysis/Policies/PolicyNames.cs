@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Policies;
 

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Archive.Blocks;
 

@@ -1,7 +1,7 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Events;
 using Massif.Events.Terms;
+using Massif.Query;
 
 namespace Massif.Archive;
 

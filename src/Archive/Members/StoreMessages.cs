@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Members;
 

@@ -1,4 +1,4 @@
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Search;
 

@@ -1,9 +1,9 @@
 using System.Collections;
 using System.Text;
 using Massif.Archive.Blocks;
-using Massif.Cep;
 using Massif.Events;
 using Massif.Events.Columns;
+using Massif.Query;
 
 namespace Massif.Archive.Search;
 

@@ -1,7 +1,7 @@
 using Massif.Archive.Blocks;
-using Massif.Cep.Stages;
 using Massif.Events;
 using Massif.Events.Shaped;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Search;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Massif.Archive.Blocks;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Search;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using Massif.Archive.Blocks;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Archive.Search;
 

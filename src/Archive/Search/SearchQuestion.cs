@@ -1,9 +1,9 @@
 using System.Collections.ObjectModel;
 using Massif.Archive.Blocks;
-using Massif.Cep;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Search;
 

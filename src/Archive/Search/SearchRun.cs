@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Archive.Blocks;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Search;
 

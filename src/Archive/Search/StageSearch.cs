@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Massif.Archive.Blocks;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Events;
 using Massif.Events.Shaped;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Search;
 

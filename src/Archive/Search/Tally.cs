@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Archive.Blocks;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Search;
 

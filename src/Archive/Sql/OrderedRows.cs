@@ -1,8 +1,8 @@
 using System.Buffers;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
 using Massif.Events;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

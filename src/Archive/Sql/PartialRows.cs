@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Unicode;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

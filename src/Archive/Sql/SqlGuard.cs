@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DuckDB.NET.Data;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

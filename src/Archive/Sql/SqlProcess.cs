@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

@@ -3,8 +3,8 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
 using Massif.Events;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

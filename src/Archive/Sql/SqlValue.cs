@@ -2,7 +2,7 @@ using System.Collections;
 using System.Data.Common;
 using System.Globalization;
 using System.Text;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

@@ -1,7 +1,7 @@
 using System.Data;
 using DuckDB.NET.Data;
 using DuckDB.NET.Native;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
 

@@ -1,10 +1,10 @@
 using Massif.Admin;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep.Erasures;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Mis.Core.Healing;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Backup;

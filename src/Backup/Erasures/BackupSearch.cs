@@ -2,9 +2,9 @@ using System.Text.Json;
 using Massif.Admin;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep.Erasures;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Erasures;
 
 namespace Massif.Backup;
 

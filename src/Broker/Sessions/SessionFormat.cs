@@ -1,7 +1,7 @@
 using Massif.Broker.Queues;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Broker.Sessions;

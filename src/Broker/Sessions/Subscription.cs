@@ -1,6 +1,7 @@
 using Massif.Broker.Queues;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Broker.Sessions;
 

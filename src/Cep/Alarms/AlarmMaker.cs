@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

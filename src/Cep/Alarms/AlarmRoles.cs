@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>Finds who acted, with which account and against what, in the fields of an alarm.</summary>

@@ -1,5 +1,6 @@
-using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Cep;
 
@@ -10,9 +11,6 @@ namespace Massif.Cep;
 /// </remarks>
 public sealed class AlarmTargets
 {
-    private static readonly EventField[] Entities =
-        [EventField.SourceAddress, EventField.UserName, EventField.DestinationUser, EventField.DestinationAddress, EventField.Host];
-
     private readonly BatchUnpacker _unpacker = new();
     private (SourceStream Stream, ulong Seq, ReadOnlyMemory<byte> Payload, int UnpackedLength) _batch;
     private byte[] _unpacked = [];
@@ -29,7 +27,7 @@ public sealed class AlarmTargets
     public AlarmKeyField? Find(Alarm alarm)
     {
         if (AlarmRoles.TargetOf(alarm.Key) is not null || !TryFindEvent(alarm, out var view)) return null;
-        return Read(view, EventField.DestinationAddress) ?? Read(view, EventField.Host);
+        return RaisingEvent.Read(view, EventField.DestinationAddress) ?? RaisingEvent.Read(view, EventField.Host);
     }
 
     /// <summary>Describes the event that raised an alarm.</summary>
@@ -40,12 +38,12 @@ public sealed class AlarmTargets
     {
         if (!TryFindEvent(alarm, out var view)) return RaisingEvent.Unknown;
         links.Sightings.Read(view, Sightings.SourceOf(view), matcher.ChannelOf(view), isSample: true);
-        var all = Describe(view);
+        var all = RaisingEvent.Of(view);
         return all with { Related = all.Related.RemoveAll(one => !alarm.KeyValue(one.Field).IsEmpty) };
     }
 
     /// <summary>Describes an event of the current batch, with all its entities.</summary>
-    public RaisingEvent Describe(int index) => TryRead(index, out var view) ? Describe(view) : RaisingEvent.Unknown;
+    public RaisingEvent Describe(int index) => TryRead(index, out var view) ? RaisingEvent.Of(view) : RaisingEvent.Unknown;
 
     /// <summary>Returns the lists that the alarm's events in the batch match, or else those of its rule that contain its key.</summary>
     public IReadOnlyCollection<string> FindLists(Alarm alarm, EventMatcher matcher)
@@ -70,26 +68,6 @@ public sealed class AlarmTargets
                    where time < list.Expires && rule.Lists.Any(name => IndicatorList.Selects(name, list.Name))
                    where alarm.Key.Any(part => list.Entries.Find(alarm.KeyValue(part.Field), time) is not null)
                    select list.Name];
-    }
-
-    internal static RaisingEvent Describe(in EventView view)
-    {
-        var related = new List<AlarmKeyField>();
-        foreach (var field in Entities)
-            if (Read(view, field) is { } found) related.Add(found);
-        var isLogin = view is { Outcome: EventOutcome.Success, Category: EventCategory.Authentication };
-        // The alerts of probes have no outcome. These two name an account that was only tried.
-        var hasFailed = view.Outcome == EventOutcome.Failure
-            || view.Action.SequenceEqual("slow_guessing"u8) || view.Action.SequenceEqual("ssh_key_guessing"u8);
-        return new([.. related], isLogin ? EventResult.LoggedIn : hasFailed ? EventResult.Failed : default);
-    }
-
-    private static AlarmKeyField? Read(in EventView view, EventField field)
-    {
-        Span<byte> value = stackalloc byte[KeyReader.ValueBytesMax];
-        return KeyReader.TryReadValue(view, field, value, out var length)
-            ? new(FieldNames.NameOf(field), EventText.Decode(value[..length]))
-            : null;
     }
 
     private bool TryFindEvent(Alarm alarm, out EventView view) =>

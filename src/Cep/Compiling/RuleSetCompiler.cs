@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Massif.Cep.Schedules;
+using Massif.Query;
 
 namespace Massif.Cep;
 

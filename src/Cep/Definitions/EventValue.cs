@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Query;
 
 namespace Massif.Cep;
 
@@ -39,7 +40,7 @@ public sealed record RuleDefinition
     public const int MaxAuthorLength = 500;
 
     /// <summary>Most fields that a key can have.</summary>
-    public const int KeyFieldsMax = 8;
+    public const int KeyFieldsMax = KeyReader.FieldsMax;
 
     /// <summary>Most steps.</summary>
     public const int StepsMax = 16;

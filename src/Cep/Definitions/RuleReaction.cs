@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 using System.Text.Json.Serialization;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>Which changes of a rule keep its state.</summary>

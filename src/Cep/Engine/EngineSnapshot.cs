@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using Massif.Query;
 
 namespace Massif.Cep;
 

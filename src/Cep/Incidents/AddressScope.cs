@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

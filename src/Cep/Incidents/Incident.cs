@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Massif.Query;
 
 namespace Massif.Cep;
 

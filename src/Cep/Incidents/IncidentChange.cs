@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Immutable;
+using Massif.Query;
 
 namespace Massif.Cep;
 

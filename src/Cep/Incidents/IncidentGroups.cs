@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>Puts alarms into groups, one after the other (a union-find structure). A group has limits.</summary>

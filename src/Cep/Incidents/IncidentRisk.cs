@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>How urgent an incident is, 0 to 100. It is a sum, so that people can see where it comes from.</summary>

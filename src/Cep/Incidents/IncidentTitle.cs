@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>Words the title of an incident: the whole key of its worst alarm, where that happened, and the title of its rule.</summary>

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep;
 
 /// <summary>Joins alarms into incidents. A pure function: the same alarms in any order give the same incidents.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

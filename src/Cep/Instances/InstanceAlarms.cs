@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

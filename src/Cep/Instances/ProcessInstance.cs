@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep.Level3;
 
 /// <summary>Finds the regular expressions that cores reject below feature level 4, where rules have no fuel.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using Massif.Events;
+using Massif.Query;
 using static System.FormattableString;
 
 namespace Massif.Cep.Lint;

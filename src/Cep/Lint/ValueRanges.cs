@@ -1,5 +1,6 @@
 using System.Numerics;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep.Lint;
 

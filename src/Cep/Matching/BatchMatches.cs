@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

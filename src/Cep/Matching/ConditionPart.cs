@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

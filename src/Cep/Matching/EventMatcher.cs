@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Text;
-using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Cep;
 

@@ -1,4 +1,5 @@
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

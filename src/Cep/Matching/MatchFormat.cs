@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -3,6 +3,7 @@ using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Text;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep;
 

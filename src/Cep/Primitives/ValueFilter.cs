@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep.Probes;
 

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep.Probes;
 
 /// <summary>The keys of a probe, by name and in the order of use.</summary>

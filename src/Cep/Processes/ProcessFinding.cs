@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.Json.Serialization;
+using Massif.Query;
 
 namespace Massif.Cep;
 

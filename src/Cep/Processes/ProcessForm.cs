@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Massif.Query;
 
 namespace Massif.Cep;
 

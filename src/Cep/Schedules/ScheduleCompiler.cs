@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
+using Massif.Query;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 
 namespace Massif.Cep.Schedules;
 

@@ -1,8 +1,9 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Cep.Schedules;
 

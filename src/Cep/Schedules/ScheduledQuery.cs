@@ -1,4 +1,5 @@
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Cep.Schedules;
 

@@ -1,9 +1,10 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Unicode;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 
 namespace Massif.Cep.Schedules;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Massif.Archive.Search;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Backup;
-using Massif.Cep.Erasures;
 using Massif.Client.Queries;
 using Massif.Domain;
+using Massif.Query.Erasures;
 
 namespace Massif.Cli;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Backup;
-using Massif.Cep.Erasures;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Cli;

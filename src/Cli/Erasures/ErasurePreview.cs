@@ -1,9 +1,9 @@
 using System.Text;
 using Massif.Admin;
-using Massif.Cep.Erasures;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query.Erasures;
 using static System.FormattableString;
 
 namespace Massif.Cli;

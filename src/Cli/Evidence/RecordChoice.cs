@@ -5,6 +5,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Query;
 
 namespace Massif.Cli;
 

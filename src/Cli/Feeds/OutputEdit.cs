@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Outputs;
+using Massif.Query;
 using Massif.Replicated.Feeds;
 
 namespace Massif.Cli;

@@ -6,6 +6,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -4,6 +4,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -8,6 +8,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cli;
 

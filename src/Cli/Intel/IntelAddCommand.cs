@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Query.Intel;
 
 namespace Massif.Cli;
 

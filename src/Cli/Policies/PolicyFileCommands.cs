@@ -6,6 +6,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Settings;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Cli;

@@ -5,6 +5,7 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.Cli;

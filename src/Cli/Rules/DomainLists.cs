@@ -30,7 +30,8 @@ internal static class DomainLists
         }
 
         // Having no lists is normal for a whole rule set with the built-in rules.
-        if (rules.Indicators.IsEmpty && (rules.Rules.All(rule => !rule.Lists.IsEmpty) || rules.Lists is not [Cep.Intel.IndicatorList.Any]))
+        if (rules.Indicators.IsEmpty
+            && (rules.Rules.All(rule => !rule.Lists.IsEmpty) || rules.Lists is not [Massif.Query.Intel.IndicatorList.Any]))
         {
             var cause = directory is null ? "without --domain there are" : "the domain has";
             await parse.InvocationConfiguration.Error.WriteLineAsync($"Warning: {cause} no indicator lists, so listed_in matches nothing.");

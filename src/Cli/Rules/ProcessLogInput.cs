@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Cli;
 

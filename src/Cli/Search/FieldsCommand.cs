@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Client.Queries;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Cli;
 

@@ -2,11 +2,11 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Massif.Archive.Blocks;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Cli;
 

@@ -4,12 +4,12 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Admin;
 using Massif.Archive.Sql;
-using Massif.Cep.Highlights;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query.Highlights;
 
 namespace Massif.Cli;
 

@@ -2,9 +2,9 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Archive.Sql;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Events;
+using Massif.Query.Stages;
 
 namespace Massif.Cli;
 

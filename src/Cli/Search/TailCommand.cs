@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cep.Highlights;
 using Massif.Events;
+using Massif.Query.Highlights;
 
 namespace Massif.Cli;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Cep.Tables;
+using Massif.Query.Tables;
 
 namespace Massif.Cli;
 

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client;
 

@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client;
 

@@ -1,7 +1,7 @@
 using Massif.Analysis;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Client;
 

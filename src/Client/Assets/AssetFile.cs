@@ -1,6 +1,6 @@
 using Massif.Analysis;
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 
 namespace Massif.Client;
 

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 using static System.FormattableString;
 
 namespace Massif.Client;

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using Massif.Cep.Intel;
 using Massif.Contracts;
+using Massif.Query.Intel;
 
 namespace Massif.Client;
 

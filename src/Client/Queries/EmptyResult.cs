@@ -1,6 +1,6 @@
 using System.Globalization;
-using Massif.Cep;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Client.Queries;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Client.Queries;
 

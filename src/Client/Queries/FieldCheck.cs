@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Client.Queries;
 

@@ -1,6 +1,6 @@
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client.Queries;
 

@@ -1,6 +1,6 @@
-using Massif.Cep;
 using Massif.Cep.Lint;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.Client.Queries;
 

@@ -1,7 +1,7 @@
 using System.IO.Enumeration;
 using System.Text.RegularExpressions;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client.Queries;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Cep.Stages;
+using Massif.Query.Stages;
 
 namespace Massif.Client.Queries;
 

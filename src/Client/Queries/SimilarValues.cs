@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Client.Queries;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Massif.Cep;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Client.Queries;

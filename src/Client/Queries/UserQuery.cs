@@ -1,8 +1,8 @@
 using System.Globalization;
-using Massif.Cep;
 using Massif.Cep.Lint;
-using Massif.Cep.Stages;
 using Massif.Client.Queries.Foreign;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Client.Queries;
 

@@ -1,5 +1,5 @@
-using Massif.Cep;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Client.Queries;

@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
-using Massif.Cep.Stages;
+using Massif.Query.Stages;
 
 namespace Massif.Client;
 

@@ -1,8 +1,8 @@
 using Massif.Analysis;
-using Massif.Cep.Intel;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
 using Massif.Contracts;
+using Massif.Query.Intel;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 
 namespace Massif.Client;
 

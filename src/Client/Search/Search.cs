@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cep;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 
 namespace Massif.Client;
 

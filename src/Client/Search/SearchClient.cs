@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Massif.Cep;
-using Massif.Cep.Intel;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
+using Massif.Query.Stages;
 
 namespace Massif.Client;
 

@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 
 namespace Massif.Client;
 

@@ -1,10 +1,10 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Text.Json;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Client;

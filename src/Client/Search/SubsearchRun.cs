@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Domain;
+using Massif.Query;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Client;

@@ -3,6 +3,7 @@ using Massif.Analysis.Policies;
 using Massif.Analysis.Traffic;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client;
 

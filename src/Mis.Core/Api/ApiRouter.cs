@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated;
 using Massif.Replicated.Tokens;
 using Massif.RuleFiles;

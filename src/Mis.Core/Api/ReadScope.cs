@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Mis.Core.Api;
 

@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
+using Massif.Query;
 
 namespace Massif.Mis.Core;
 

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;

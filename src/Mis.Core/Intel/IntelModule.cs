@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Text;
 using Massif.Archive.Search;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
+using Massif.Query.Intel;
 using Massif.Replicated.Intel;
 using Microsoft.AspNetCore.Http;
 

@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Cep.Erasures;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Query.Erasures;
 
 namespace Massif.Mis.Core.Ledgers;
 

@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Hosting.Members;
+using Massif.Query;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Preparation;
 using Massif.RuleFiles;

@@ -1,12 +1,12 @@
 using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Results;
 using Massif.Cep.Schedules;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 using Massif.Replicated.Schedules;
 
 namespace Massif.Mis.Core.Schedules;

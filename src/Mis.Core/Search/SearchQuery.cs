@@ -2,10 +2,10 @@ using System.Buffers.Text;
 using System.Globalization;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
+using Massif.Query;
 
 namespace Massif.Mis.Core;
 

@@ -3,13 +3,13 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;

@@ -1,10 +1,10 @@
 using Massif.Archive.Search;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 using Massif.Replicated.Tables;
 using Microsoft.AspNetCore.Http;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Massif.Cep.Tables;
+using Massif.Query.Tables;
 using Massif.Replicated.Tables;
 
 namespace Massif.Mis.Core;

@@ -1,6 +1,6 @@
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
+using Massif.Query.Tables;
 using Massif.Replicated.Tables;
 
 namespace Massif.Mis.Core;

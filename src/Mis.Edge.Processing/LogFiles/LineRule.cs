@@ -1,6 +1,6 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.LogFiles;
 

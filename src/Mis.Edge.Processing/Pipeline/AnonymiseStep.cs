@@ -1,8 +1,8 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Structured;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;
 

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;
 

@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Records;
 using Massif.Get.Sources;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;

@@ -1,8 +1,8 @@
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Processing.GeoIp;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;
 

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;
 

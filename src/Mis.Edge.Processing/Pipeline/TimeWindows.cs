@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Massif.Cep;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Processing.Pipeline;

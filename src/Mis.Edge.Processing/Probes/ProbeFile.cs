@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Massif.Cep;
 using Massif.Cep.Probes;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Processing.Probes;
 

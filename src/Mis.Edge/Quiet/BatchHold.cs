@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Quiet;

@@ -1,4 +1,4 @@
-using Massif.Cep;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 

@@ -1,7 +1,7 @@
-using Massif.Cep;
 using Massif.Events;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Tenants;
+using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage.Marks;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Outputs.Formats;
 

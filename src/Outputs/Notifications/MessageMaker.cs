@@ -4,6 +4,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Outputs.Notifications;
 

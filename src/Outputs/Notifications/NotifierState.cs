@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.Outputs.Notifications;
 

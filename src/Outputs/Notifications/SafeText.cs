@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Outputs.Notifications;
 

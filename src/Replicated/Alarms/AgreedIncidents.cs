@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Massif.Analysis.Inventory;
 using Massif.Cep;
+using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 
@@ -146,5 +147,5 @@ public sealed class AgreedIncidents : IOrderedApplication
     }
 
     /// <summary>The assets and scans, with the number of their last change.</summary>
-    internal readonly record struct Inventory(Cep.Assets Assets, ScanTable Scans, long Revision);
+    internal readonly record struct Inventory(Massif.Query.Assets Assets, ScanTable Scans, long Revision);
 }

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Replicated.Alarms;
 

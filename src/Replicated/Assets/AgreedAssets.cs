@@ -1,8 +1,8 @@
 using System.Buffers;
 using Massif.Analysis;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;

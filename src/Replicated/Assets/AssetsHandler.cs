@@ -1,8 +1,8 @@
 using Massif.Analysis;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated;

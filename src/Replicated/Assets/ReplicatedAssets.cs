@@ -1,6 +1,6 @@
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Modules;
 
 namespace Massif.Replicated;

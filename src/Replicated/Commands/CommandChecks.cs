@@ -1,8 +1,8 @@
 using System.Globalization;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Decisions;
 using Massif.RuleFiles;
 

@@ -1,7 +1,7 @@
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Commands;

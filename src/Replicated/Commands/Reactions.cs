@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.Replicated.Commands;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 using Massif.Replicated.Alarms;
 using Massif.RuleFiles;
 

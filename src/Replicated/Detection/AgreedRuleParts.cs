@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.RuleFiles;

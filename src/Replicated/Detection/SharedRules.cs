@@ -5,6 +5,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.RuleFiles;
 

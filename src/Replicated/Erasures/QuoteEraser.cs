@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Cep.Schedules;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Casework;
 using Massif.Replicated.Detection;

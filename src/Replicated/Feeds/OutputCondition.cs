@@ -4,6 +4,7 @@ using Massif.Cep.Level3;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.RuleFiles;

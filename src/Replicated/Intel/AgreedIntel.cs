@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;

@@ -1,8 +1,8 @@
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 

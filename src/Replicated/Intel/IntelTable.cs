@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query.Intel;
 
 namespace Massif.Replicated.Intel;
 

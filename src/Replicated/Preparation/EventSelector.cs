@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Replicated.Preparation;

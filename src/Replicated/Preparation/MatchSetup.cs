@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Cep.Level1;
 using Massif.Domain;
+using Massif.Query.Intel;
 
 namespace Massif.Replicated.Preparation;
 

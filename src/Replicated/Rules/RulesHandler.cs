@@ -1,8 +1,9 @@
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
+using Massif.Query.Intel;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Detection;
 using Massif.RuleFiles;
 

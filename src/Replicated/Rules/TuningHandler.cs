@@ -3,6 +3,7 @@ using Massif.Cep.Level3;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;

@@ -1,10 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Cep.Schedules;
-using Massif.Cep.Stages;
 using Massif.Contracts;
+using Massif.Query;
+using Massif.Query.Intel;
+using Massif.Query.Stages;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Tables;

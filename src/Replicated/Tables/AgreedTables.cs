@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Tables;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 

@@ -1,9 +1,9 @@
 using Massif.Cep;
 using Massif.Cep.Schedules;
-using Massif.Cep.Tables;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Tables;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 

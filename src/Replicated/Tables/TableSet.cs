@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Massif.Cep.Tables;
 using Massif.Contracts;
+using Massif.Query.Tables;
 
 namespace Massif.Replicated.Tables;
 

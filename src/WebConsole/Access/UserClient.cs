@@ -1,7 +1,7 @@
-using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 
 namespace Massif.WebConsole.Access;
 

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Client;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 

@@ -25,7 +25,8 @@ internal sealed class AlarmWorkWatch(VotingClient client, WatchOptions options, 
         {
             var work = await client.GetAlarmWorkAsync(_now, cancel);
             var at = ((object)work.Triage, time.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute);
-            if (work.Answered && _evictedAt != at && await new CaseReader(client).ReadEvictedAsync(Cep.Assets.None, cancel) is { } evicted)
+            if (work.Answered && _evictedAt != at
+                && await new CaseReader(client).ReadEvictedAsync(Massif.Query.Assets.None, cancel) is { } evicted)
                 Evicted = evicted.ToDictionary(one => one.Incident.Id);
             (_now, _evictedAt) = (work, at);
         }

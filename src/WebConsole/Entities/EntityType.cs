@@ -1,4 +1,4 @@
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 

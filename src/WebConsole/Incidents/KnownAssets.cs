@@ -13,13 +13,13 @@ internal sealed class KnownAssets(VotingClient client, IncidentSettings settings
     private long _revision, _readAt;
 
     /// <summary>Gets the last valid assets.</summary>
-    public Cep.Assets Last { get; private set; } = Cep.Assets.None;
+    public Massif.Query.Assets Last { get; private set; } = Massif.Query.Assets.None;
 
     /// <summary>Gets whether it is time to read them again.</summary>
     public bool IsStale => _readAt == 0 || Stopwatch.GetElapsedTime(_readAt) > MaxAge;
 
     /// <summary>Returns the current assets; null if too few cores agree.</summary>
-    public async Task<Cep.Assets?> ReadAsync()
+    public async Task<Massif.Query.Assets?> ReadAsync()
     {
         try
         {
@@ -46,7 +46,7 @@ internal sealed class KnownAssets(VotingClient client, IncidentSettings settings
         if (_revision > 0 || settings.Assets is not { } file || File.GetLastWriteTimeUtc(file) == _fileTime) return;
         _fileTime = File.GetLastWriteTimeUtc(file);
         var errors = new ConfigErrors();
-        Last = (File.Exists(file) ? AssetFile.Load(file, errors) : Cep.Assets.None) ?? Last;
+        Last = (File.Exists(file) ? AssetFile.Load(file, errors) : Massif.Query.Assets.None) ?? Last;
         foreach (var error in errors.Items) settings.Log?.Invoke(error.ToString());
     }
 }

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 
@@ -10,7 +11,7 @@ namespace Massif.WebConsole;
 /// <param name="All">The incidents, highest risk first.</param>
 /// <param name="Assets">What the machines are worth.</param>
 /// <param name="Rules">What people should know of the rules.</param>
-internal sealed record IncidentList(IReadOnlyList<Incident> All, Cep.Assets Assets, RuleFacts Rules)
+internal sealed record IncidentList(IReadOnlyList<Incident> All, Massif.Query.Assets Assets, RuleFacts Rules)
 {
     private readonly Dictionary<string, Incident> _byAlarm = All
         .SelectMany(incident => incident.Alarms.Select(alarm => KeyValuePair.Create(alarm.Id, incident)))
@@ -60,10 +61,10 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
     private (long Asked, RuleFacts Facts, string? Decided) _rules = (0, RuleFacts.None, null);
 
     /// <summary>Gets the assets that were read last.</summary>
-    public Cep.Assets Assets => _assets.Last;
+    public Massif.Query.Assets Assets => _assets.Last;
 
     /// <summary>Returns the current assets; null if they cannot be read.</summary>
-    public Task<Cep.Assets?> ReadAssetsAsync() => _assets.ReadAsync();
+    public Task<Massif.Query.Assets?> ReadAssetsAsync() => _assets.ReadAsync();
 
     /// <summary>Returns the last result for the alarms that a visitor may see; null before the first.</summary>
     public IncidentList? Of(AlarmIndex alarms) => _made.TryGetValue(alarms, out var made) ? made.List : null;

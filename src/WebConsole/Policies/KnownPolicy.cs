@@ -5,7 +5,7 @@ using Massif.Contracts;
 namespace Massif.WebConsole;
 
 /// <summary>The agreed state of the response policy. <paramref name="Policy"/> is null if none was applied.</summary>
-internal sealed record PolicySnapshot(PolicyResponse State, ResponsePolicy? Policy, Cep.Assets Assets);
+internal sealed record PolicySnapshot(PolicyResponse State, ResponsePolicy? Policy, Massif.Query.Assets Assets);
 
 /// <summary>The response policy, shared by all browsers. The cores are queried only while a page shows it.</summary>
 internal sealed class KnownPolicy(VotingClient client, KnownIncidents incidents, WatchOptions options, TimeProvider time)

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Query;
+using Massif.Query.Stages;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Search.Pages;
 

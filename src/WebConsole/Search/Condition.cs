@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Client.Queries;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Massif.Cep.Highlights;
 using Massif.Events;
+using Massif.Query.Highlights;
 
 namespace Massif.WebConsole;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Massif.Cep;
+using Massif.Query;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Massif.WebConsole;

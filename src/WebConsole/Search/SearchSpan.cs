@@ -1,7 +1,7 @@
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query.Stages;
 
 namespace Massif.WebConsole;
 

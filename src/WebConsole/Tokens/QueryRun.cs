@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
+using Massif.Query;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Tokens;

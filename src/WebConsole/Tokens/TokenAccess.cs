@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Query.Stages;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Http;
 

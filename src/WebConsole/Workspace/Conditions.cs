@@ -1,5 +1,5 @@
 using System.Text;
-using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.WebConsole;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Massif.Cep.Stages;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query.Stages;
 
 namespace Massif.WebConsole;
 

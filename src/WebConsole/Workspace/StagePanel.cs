@@ -1,5 +1,5 @@
-using Massif.Cep.Stages;
 using Massif.Client.Queries;
+using Massif.Query.Stages;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole;

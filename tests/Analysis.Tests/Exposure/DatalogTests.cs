@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Massif.Analysis.Inventory;
-using Massif.Cep;
+using Massif.Query;
 using static Massif.Analysis.Tests.Exposure.TestNetwork;
 
 namespace Massif.Analysis.Tests.Exposure;

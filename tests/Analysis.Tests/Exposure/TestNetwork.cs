@@ -1,7 +1,7 @@
 using Massif.Analysis.Exposure;
 using Massif.Analysis.Inventory;
-using Massif.Cep;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Analysis.Tests.Exposure;
 

@@ -78,7 +78,7 @@ public sealed class RatingRefreshTests
         var dates = _table.RatingDates;
         Assert.Equal("KEV catalog: not imported. EPSS scores: 1970-01-01.", dates.Describe());
         Assert.Empty(dates.Warnings(Day(7)));
-        var model = new NetworkModel([], Cep.Assets.None, new([], [], [])) { Ratings = dates with { Kev = Day(0) } };
+        var model = new NetworkModel([], Massif.Query.Assets.None, new([], [], [])) { Ratings = dates with { Kev = Day(0) } };
         Assert.Contains("EPSS scores of 1970-01-01", Assert.Single(model.Warnings(Day(30)), text => text.Contains("older")));
         Assert.Contains("KEV catalog of 1970-01-01", model.Warnings(Day(31)).ElementAt(1));
     }

@@ -1,7 +1,7 @@
 using Massif.Analysis.Nftables;
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Tests.Nftables;
 

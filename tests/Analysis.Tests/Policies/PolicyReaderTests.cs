@@ -1,8 +1,8 @@
 using System.Globalization;
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Tests.Policies;
 

@@ -2,6 +2,7 @@ using Massif.Analysis.Policies;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Query;
 
 namespace Massif.Analysis.Tests.Policies;
 

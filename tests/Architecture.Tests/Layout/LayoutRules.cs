@@ -64,6 +64,7 @@ internal static class LayoutRules
             "Use domain.Has(Feature.X) or Feature.X.IsAt(level), or move the code to a Level1 or Level2 folder.",
             $@"{Compare} *(?:\w+\.)?FeatureLevels\.Level\d|FeatureLevels\.Level\d *{Compare}|[fF]eatureLevel(?::| *{Compare})[ <>=]*\d",
             file => !file.IsIn("Features.cs", "Level1", "Level2")),
+        Ban("null-check", "Nullable checks make it needless.", @"ArgumentNullException\.ThrowIfNull", _ => true),
         Ban("upgrade-text", "Use Feature.X.UpgradeMessage() or Features.UpgradeCommand.", "massif domain upgrade", _ => true),
         Ban(
             "api-json-in-state",

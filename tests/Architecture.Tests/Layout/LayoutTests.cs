@@ -41,6 +41,7 @@ public sealed class LayoutTests
     [InlineData("level-comparison", "Reb", "featureLevel < 3")]
     [InlineData(null, "Reb", "Level => FeatureLevels.Level2;")]
     [InlineData(null, "Reb/Level1", "featureLevel == 1")]
+    [InlineData("null-check", "Cli", "ArgumentNullException.ThrowIfNull(text);")]
     [InlineData("upgrade-text", "Cli", "run: massif domain upgrade")]
     [InlineData("api-json-in-state", "Replicated/Intel", "ApiJson.Write(state)")]
     [InlineData(null, "Replicated/Level2", "ApiJson.Write(state)")]

@@ -2,9 +2,9 @@ using System.Text;
 using System.Text.Json;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Tests;
 

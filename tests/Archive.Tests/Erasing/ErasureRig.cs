@@ -1,8 +1,8 @@
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Archive.Tests;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Archive.Tests;

@@ -1,6 +1,6 @@
 using System.Text;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 using static System.FormattableString;
 
 namespace Massif.Archive.Tests;

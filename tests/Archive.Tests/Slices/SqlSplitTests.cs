@@ -1,7 +1,7 @@
 using System.Text;
 using DuckDB.NET.Data;
 using Massif.Archive.Sql;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 using static System.FormattableString;
 
 namespace Massif.Archive.Tests;

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 using static System.FormattableString;
 
 namespace Massif.Archive.Tests;

@@ -1,6 +1,6 @@
-using Massif.Cep;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
+using Massif.Query;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 using static Massif.Archive.Tests.StageRig;
 
 namespace Massif.Archive.Tests;

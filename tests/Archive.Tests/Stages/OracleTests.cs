@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Tests;
 

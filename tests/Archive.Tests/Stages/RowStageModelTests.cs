@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
-using Massif.Cep.Stages;
+using Massif.Query.Stages;
 using static Massif.Archive.Tests.StageRig;
 
 namespace Massif.Archive.Tests;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Cep;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 using static Massif.Archive.Tests.StageRig;
 
 namespace Massif.Archive.Tests;

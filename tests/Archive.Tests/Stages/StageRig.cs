@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using Massif.Cep.Stages;
 using Massif.Events;
 using Massif.Events.Shaped;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Tests;
 

@@ -1,7 +1,7 @@
 using System.Text;
-using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Archive.Tests;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Massif.Query;
 
 namespace Massif.Cep.Tests;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Massif.Cep.Lint;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Cep.Tests;
 

@@ -1,5 +1,6 @@
-using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Cep.Tests;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
-using Massif.Cep.Stages;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.Cep.Tests;
 

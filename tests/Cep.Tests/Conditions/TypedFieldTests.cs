@@ -1,8 +1,9 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
-using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Cep.Tests;
 

@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Text;
-using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Intel;
 using static Massif.Tests.Support.CostlyPattern;
 
 namespace Massif.Cep.Tests;

@@ -1,3 +1,5 @@
+using Massif.Query;
+
 namespace Massif.Cep.Tests;
 
 /// <summary>What the conditions of one request may cost together.</summary>

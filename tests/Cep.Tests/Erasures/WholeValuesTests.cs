@@ -1,6 +1,7 @@
 using System.Text;
-using Massif.Cep.Erasures;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Erasures;
 
 namespace Massif.Cep.Tests.Erasures;
 

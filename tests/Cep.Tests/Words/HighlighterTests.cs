@@ -1,4 +1,5 @@
-using Massif.Cep.Highlights;
+using Massif.Query;
+using Massif.Query.Highlights;
 
 namespace Massif.Cep.Tests;
 

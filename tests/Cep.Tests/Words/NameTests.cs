@@ -1,5 +1,6 @@
 using Massif.Cep.Level3;
 using Massif.Events;
+using Massif.Query;
 using static Massif.Cep.Tests.SampleEvents;
 
 namespace Massif.Cep.Tests;

@@ -1,3 +1,4 @@
+using Massif.Query;
 using static Massif.Cep.Tests.SampleEvents;
 
 namespace Massif.Cep.Tests;

@@ -39,7 +39,7 @@ public sealed class HistoryTests
         rig.Send(new DemoHistory(1, End).Lines().Where(line => line.Time > End.AddHours(-10)).Select(line => line.Text));
         var alarms = rig.Alarms.ConvertAll(AsReceived);
 
-        var incident = Assert.Single(IncidentInfo.Join(alarms, RuleFacts.None, Cep.Assets.None), new AlarmFilter("web-2").Holds);
+        var incident = Assert.Single(IncidentInfo.Join(alarms, RuleFacts.None, Massif.Query.Assets.None), new AlarmFilter("web-2").Holds);
         var rules = incident.Alarms.Select(alarm => alarm.Rule).ToList();
         Assert.All(
             ["ssh-bruteforce", "login-after-guessing", "second-root-account", "port-scan-inside", "log-deleted"],
@@ -69,7 +69,7 @@ public sealed class HistoryTests
         var rig = new IncidentRig(DemoDomain.Rules);
         rig.Send([.. Enumerable.Repeat($"{Sshd} Failed password for carol {From}", 6), $"{Sshd} Accepted password for dave {From}"]);
 
-        var incident = Assert.Single(IncidentInfo.Join(rig.Alarms.ConvertAll(AsReceived), RuleFacts.None, Cep.Assets.None));
+        var incident = Assert.Single(IncidentInfo.Join(rig.Alarms.ConvertAll(AsReceived), RuleFacts.None, Massif.Query.Assets.None));
         Assert.StartsWith("203.0.113.77, dave and vpn-1: Successful login", incident.Title, StringComparison.Ordinal);
         Assert.Equal("dave", Assert.Single(incident.Entities, entity => entity.Field == "user.name").Value);
         Assert.True(new AlarmFilter("dave").Holds(incident with { Title = "" }));

@@ -4,6 +4,7 @@ using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.Cli.Tests;

@@ -1,6 +1,7 @@
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 using Massif.RuleFiles;
 using Massif.RuleLanguages;
 

@@ -1,4 +1,4 @@
-using Massif.Cep.Highlights;
+using Massif.Query.Highlights;
 
 namespace Massif.Cli.Tests;
 

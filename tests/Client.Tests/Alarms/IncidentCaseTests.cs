@@ -13,7 +13,7 @@ public sealed class IncidentCaseTests
             Links = [new("web-2", "10.0.1.12", "dhcp", "", 1_000_000_000, last), new("elena on web-2", "10.0.8.26", "login", "", 1, 1)],
         };
         var other = alarm with { Id = "two", Key = [new("source.ip", "10.0.1.12")], Links = [] };
-        var whole = new IncidentCase(new(Cep.Incidents.Join([alarm, other], Cep.Assets.None)[0], default, []), new("one", [], []));
+        var whole = new IncidentCase(new(Cep.Incidents.Join([alarm, other], Massif.Query.Assets.None)[0], default, []), new("one", [], []));
         var (line, _) = Assert.Single(whole.Sections(time => FormattableString.Invariant($"{time.Second}"))["Links"]);
         Assert.Equal($"web-2 = 10.0.1.12 (dhcp, {words})", line);
     }

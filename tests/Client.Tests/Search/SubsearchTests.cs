@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Archive;
-using Massif.Cep;
 using Massif.Client.Queries;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Client.Tests;
 

@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Client.Queries;
+using Massif.Query;
 using static Massif.Client.Tests.SubsearchTests;
 
 namespace Massif.Client.Tests;

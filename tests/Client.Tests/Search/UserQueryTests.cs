@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Client.Queries;
+using Massif.Query;
 
 namespace Massif.Client.Tests;
 
@@ -153,7 +153,7 @@ public sealed class UserQueryTests
     public void Times_become_absolute_unless_the_query_is_stored(string typed, string condition)
     {
         var advice = Advice with { Statistics = null };
-        var moment = Cep.SearchMoment.At(new(2026, 12, 3, 10, 0, 0, TimeSpan.Zero));
+        var moment = Massif.Query.SearchMoment.At(new(2026, 12, 3, 10, 0, 0, TimeSpan.Zero));
         Assert.Equal(condition, UserQuery.Parse(typed, advice, moment).Condition?.Replace('"', '\''));
         Assert.Contains("which only a search has", UserQuery.Parse(typed, advice with { IsStored = true }).Error, StringComparison.Ordinal);
     }

@@ -1,12 +1,12 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
-using Massif.Cep;
 using Massif.Compatibility.Tests.Replay;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Evtx;
 using Massif.Ledger;
+using Massif.Query;
 using Massif.Reb.Links;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;

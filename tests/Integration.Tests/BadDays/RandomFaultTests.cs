@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Threading.Channels;
 using Massif.Cep;
 using Massif.Client;
+using Massif.Query;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -41,7 +41,7 @@ public sealed class ExposureDomainTests
 
         Assert.True(HostPort.TryParse($"{it.Listener("syslog-tcp")}", out var edge));
         var watch = new ExposureWatch(edge, 0.1);
-        var model = await ExposureLoader.LoadAsync(it.Client, Massif.Cep.Assets.None, ExposureLoader.Period, default);
+        var model = await ExposureLoader.LoadAsync(it.Client, Massif.Query.Assets.None, ExposureLoader.Period, default);
         var analysis = new ExposureAnalysis(model, new());
         Assert.Equal(2, (await watch.RunAsync(it.Client, analysis, default)).Sent.Count); // A replayed alarm predicts nothing.
         await GuessAsync("syslog-tcp", "-", "203.0.113.9");

@@ -1,7 +1,7 @@
 using Massif.Admin;
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Client;
+using Massif.Query;
 
 namespace Massif.Integration.Tests.Response;
 

@@ -5,6 +5,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Outages;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Massif.Cep.Results;
 using Massif.Contracts;
+using Massif.Query.Results;
 
 namespace Massif.Mis.Core.Tests.Audit;
 

@@ -1,10 +1,10 @@
 using System.Buffers;
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Tests.Preparation;
+using Massif.Query.Intel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 

@@ -6,6 +6,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;
 

@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Core.Tests.Decisions;

@@ -1,6 +1,6 @@
-using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
 using Massif.RuleFiles;

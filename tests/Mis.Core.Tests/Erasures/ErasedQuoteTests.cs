@@ -7,6 +7,7 @@ using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Ledgers;
+using Massif.Query;
 using Massif.Replicated.Erasures;
 using static Massif.Mis.Core.Tests.Erasures.ErasureRig;
 

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;

@@ -1,7 +1,8 @@
 using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
+using Massif.Query.Stages;
 using Massif.Replicated.Schedules;
 using Massif.Replicated.Tables;
 using static Massif.Mis.Core.Tests.Schedules.ScheduleRig;

@@ -1,8 +1,8 @@
 using System.Buffers;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Tests.Decisions;
+using Massif.Query.Intel;
 using static Massif.Mis.Core.Tests.Schedules.ScheduleRig;
 
 namespace Massif.Mis.Core.Tests.Schedules;

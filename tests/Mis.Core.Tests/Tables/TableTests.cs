@@ -1,9 +1,9 @@
 using System.Buffers;
-using Massif.Cep.Intel;
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Tests.Decisions;
+using Massif.Query.Intel;
+using Massif.Query.Tables;
 using Massif.Replicated.Tables;
 
 namespace Massif.Mis.Core.Tests.Tables;

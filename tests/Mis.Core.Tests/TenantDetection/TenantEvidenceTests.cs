@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Replicated;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Holds;

@@ -4,6 +4,7 @@ using Massif.Events;
 using Massif.Events.Shaped;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Tests.Oracle;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Get.Records;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

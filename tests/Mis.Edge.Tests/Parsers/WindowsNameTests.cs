@@ -1,7 +1,7 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Query;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

@@ -1,9 +1,9 @@
 using System.Text;
-using Massif.Cep;
 using Massif.Outputs.Formats;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Notifications;
 using Massif.Outputs.Tests.Gateway;
+using Massif.Query;
 using Massif.Reb.Wire;
 
 namespace Massif.Outputs.Tests.Erasures;

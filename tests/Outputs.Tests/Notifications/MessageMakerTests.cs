@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Outputs.Notifications;
+using Massif.Query;
 
 namespace Massif.Outputs.Tests.Notifications;
 

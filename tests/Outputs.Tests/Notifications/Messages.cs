@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Outputs.Notifications;
+using Massif.Query;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Outputs.Tests.Notifications;

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Outputs.Notifications;
+using Massif.Query;
 
 namespace Massif.Outputs.Tests.Notifications;
 

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Outputs.Tests.Erasures;
+using Massif.Query;
 
 namespace Massif.Outputs.Tests.Tickets;
 

@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Tests.Destinations.Http;
 using Massif.Outputs.Tests.Gateway;
+using Massif.Query;
 using Massif.Reb.Wire;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Outputs.Notifications.Tickets;
+using Massif.Query;
 using static Massif.Cep.IncidentChangeKind;
 
 namespace Massif.Outputs.Tests.Tickets;

@@ -7,6 +7,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.RuleLanguages.Tests;

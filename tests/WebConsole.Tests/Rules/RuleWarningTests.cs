@@ -1,8 +1,8 @@
 using Massif.Admin;
-using Massif.Cep;
 using Massif.Cep.Lint;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Query;
 using Massif.RuleFiles;
 using Massif.WebConsole.Rules.Pages;
 

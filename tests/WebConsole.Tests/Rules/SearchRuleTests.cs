@@ -3,10 +3,11 @@ using System.Text;
 using System.Text.Json;
 using Massif.Admin;
 using Massif.Cep;
-using Massif.Cep.Stages;
 using Massif.Client.Queries;
 using Massif.Events;
 using Massif.Get.Definitions;
+using Massif.Query;
+using Massif.Query.Stages;
 using Massif.RuleFiles;
 
 namespace Massif.WebConsole.Tests;

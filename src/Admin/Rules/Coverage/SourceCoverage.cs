@@ -98,7 +98,7 @@ internal sealed class SourceCoverage
     {
         if (_needs.TryGetValue(id, out var known)) return known;
         var rule = _rules[id];
-        var lacksList = Cep.Intel.IndicatorList.CheckKnown(rule.Lists, _recent.Lists) is not null;
+        var lacksList = Massif.Query.Intel.IndicatorList.CheckKnown(rule.Lists, _recent.Lists) is not null;
         if (lacksList || _disabled.Contains(id)) return _needs[id] = _ => false;
         var byConditions = NeedOfConditions(rule.Definition);
         // The counted rules have their own examples, and may be disabled.

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Admin;
 

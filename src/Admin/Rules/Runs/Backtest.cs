@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Recognition;
+using Massif.Query;
 
 namespace Massif.Admin;
 

@@ -1,13 +1,14 @@
 using System.Globalization;
 using System.Text;
 using Massif.Cep;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Query;
+using Massif.Query.Intel;
 
 namespace Massif.Admin;
 

@@ -1,9 +1,9 @@
 using Massif.Cep;
 using Massif.Cep.Schedules;
-using Massif.Cep.Tables;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Tables;
 
 namespace Massif.Admin;
 

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Cep.Schedules;
-using Massif.Cep.Stages;
-using Massif.Cep.Tables;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Stages;
+using Massif.Query.Tables;
 
 namespace Massif.Admin;
 

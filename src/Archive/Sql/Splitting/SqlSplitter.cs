@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using DuckDB.NET.Data;
-using Massif.Cep.Results;
+using Massif.Query.Results;
 using static System.FormattableString;
 
 namespace Massif.Archive.Sql.Splitting;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Massif.Cep;
+using Massif.Query;
 using static Massif.Client.Queries.Foreign.ForeignScanner;
 
 namespace Massif.Client.Queries.Foreign;

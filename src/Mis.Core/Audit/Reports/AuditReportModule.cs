@@ -1,11 +1,11 @@
 using System.Buffers;
 using System.Text.Json;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
+using Massif.Query.Results;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Audit.Reports;

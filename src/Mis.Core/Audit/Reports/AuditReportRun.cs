@@ -1,9 +1,9 @@
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep.Results;
 using Massif.Contracts;
 using Massif.Ledger;
 using Massif.Mis.Core.Ledgers;
+using Massif.Query.Results;
 
 namespace Massif.Mis.Core.Audit.Reports;
 

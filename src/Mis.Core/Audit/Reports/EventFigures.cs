@@ -2,10 +2,10 @@ using System.Buffers;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Massif.Cep;
-using Massif.Cep.Results;
-using Massif.Cep.Stages;
 using Massif.Events;
+using Massif.Query;
+using Massif.Query.Results;
+using Massif.Query.Stages;
 using static System.FormattableString;
 using static Massif.Events.EventActions;
 

@@ -5,6 +5,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Outputs.Formats.Templates;
 

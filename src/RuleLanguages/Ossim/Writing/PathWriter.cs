@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Query;
 using Massif.RuleLanguages.Ossim.Model;
 
 namespace Massif.RuleLanguages.Ossim.Writing;

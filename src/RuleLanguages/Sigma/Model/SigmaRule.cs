@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Query;
 
 namespace Massif.RuleLanguages.Sigma.Model;
 

@@ -1,5 +1,5 @@
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Pipelines;

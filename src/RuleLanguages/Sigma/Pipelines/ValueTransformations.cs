@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Cep;
 using Massif.Configuration;
+using Massif.Query;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Pipelines;

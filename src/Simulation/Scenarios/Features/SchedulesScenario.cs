@@ -1,10 +1,11 @@
 using Massif.Cep;
 using Massif.Cep.Schedules;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Feeds;
+using Massif.Query;
+using Massif.Query.Stages;
 using Massif.Replicated.Schedules;
 
 namespace Massif.Simulation;

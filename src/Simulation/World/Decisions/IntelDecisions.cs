@@ -1,7 +1,7 @@
 using System.Buffers;
-using Massif.Cep.Intel;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 
 namespace Massif.Simulation;
 

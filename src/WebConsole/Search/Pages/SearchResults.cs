@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Massif.Admin;
-using Massif.Cep.Highlights;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
+using Massif.Query.Highlights;
+using Massif.Query.Stages;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Search.Pages;

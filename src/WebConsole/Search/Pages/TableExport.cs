@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Stages;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Http;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Stages;
 
 namespace Massif.WebConsole;
 

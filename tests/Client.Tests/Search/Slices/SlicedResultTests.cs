@@ -1,8 +1,8 @@
 using Massif.Archive;
-using Massif.Cep.Intel;
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
+using Massif.Query.Tables;
 
 namespace Massif.Client.Tests;
 

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Evidence;
 using NSec.Cryptography;

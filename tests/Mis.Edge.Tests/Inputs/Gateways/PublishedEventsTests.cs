@@ -67,7 +67,7 @@ public sealed class PublishedEventsTests : IDisposable
     public void A_subscription_compares_a_reading(string json, bool isSelected)
     {
         Publish(Bundle([Encoding.UTF8.GetBytes(json)]));
-        Assert.True(Cep.EventFilter.TryParse("labels.level > 5.2", out var filter, out _));
+        Assert.True(Massif.Query.EventFilter.TryParse("labels.level > 5.2", out var filter, out _));
         Assert.Equal(isSelected, Assert.Single(Sent(view => filter.Holds(view))));
     }
 

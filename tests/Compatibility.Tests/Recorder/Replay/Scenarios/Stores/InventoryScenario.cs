@@ -1,9 +1,9 @@
 using System.Buffers;
 using Massif.Analysis.Inventory;
-using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Intel;
 using static Massif.Compatibility.Recorder.Fixture;
 
 namespace Massif.Compatibility.Recorder;

@@ -1,0 +1,182 @@
+using System.Text;
+using static Massif.Query.Stages.StageScanner;
+
+namespace Massif.Query.Stages;
+
+/// <summary>A stage as it was written.</summary>
+/// <param name="Name">Its name, in lowercase.</param>
+/// <param name="Text">What follows the name.</param>
+/// <param name="Aggregates">Its aggregates, if it groups rows.</param>
+/// <param name="By">The columns by which it groups. Those of a <c>timechart</c> begin with the time.</param>
+public sealed record StageOutline(string Name, string Text, IReadOnlyList<StageAggregate> Aggregates, IReadOnlyList<string> By);
+
+/// <summary>Reads stages into a <see cref="StageScope"/>. docs/detect/stages.md has their syntax.</summary>
+internal sealed class StageParser(StageScanner input, StageScope scope)
+{
+    public const int StagesMax = 32;
+
+    private static readonly string[] TypedNames =
+        ["where", "eval", "rex", "fields", "table", "rename", "stats", "timechart", "top", "rare", "sort", "head", "dedup", "lookup"];
+
+    private static readonly string[] DecodedNames =
+        [.. TypedNames, "eventstats", "streamstats", "transaction", "spath", "mvexpand", "fillnull"];
+
+    public static IReadOnlyList<string> NamesAt(Dialect dialect) => dialect >= Dialect.Decoded ? DecodedNames : TypedNames;
+
+    public List<StageOutline> ReadAll()
+    {
+        var stages = new List<StageOutline>();
+        input.Take("|");
+        do stages.Add(Read(stages.Count + 1));
+        while (input.Take("|"));
+        return input.IsAtEnd ? stages : throw input.Expected("'|' or the end");
+    }
+
+    private StageOutline Read(int number)
+    {
+        if (number > StagesMax) throw Error(input.At, $"a query can have at most {StagesMax} stages");
+        var stages = NamesAt(scope.Context.Dialect);
+        var name = stages.FirstOrDefault(input.Take) ?? throw input.Expected($"a stage ({string.Join(", ", stages)})");
+        var (start, title) = (input.At, $"stage {number} ({name})");
+        var groups = new GroupParser(input, scope, title);
+        switch (name)
+        {
+            case "where": new WhereParser(input, scope).Read(); break;
+            case "eval": Eval(); break;
+            case "rex": Rex(); break;
+            case "fields" or "table": Fields(); break;
+            case "rename": Each(Rename); break;
+            case "stats" or "timechart": groups.Stats(isOverTime: name == "timechart"); break;
+            case "top" or "rare": groups.Rank(isTop: name == "top"); break;
+            case "sort": Sort(title); break;
+            case "head": Head(GroupParser.ReadLimit(input) ?? 10, title); break;
+            case "dedup": Dedup(groups, title); break;
+            case "eventstats" or "streamstats": new AnnotationParser(input, scope, title).Read(isRunning: name == "streamstats"); break;
+            case "transaction": new TransactionParser(input, scope, title).Read(); break;
+            case "spath": new SpathParser(input, scope, title).Read(); break;
+            case "mvexpand": new ExpandParser(input, scope, title).Read(); break;
+            case "fillnull": new FillNullParser(input, scope).Read(); break;
+            default: new LookupParser(input, scope).Read(); break;
+        }
+
+        if (scope.Phases is []) scope.ReadPerEvent = (scope.Lists.Count, scope.Tables.Count);
+        return new(name, input.Since(start), groups.Aggregates, [.. groups.Keys.Select(key => key.Name)]);
+    }
+
+    private void Each(Action<int> read)
+    {
+        do read(input.At);
+        while (input.Take(",") || !input.IsAtStageEnd);
+    }
+
+    private string ColumnName() => new ExpressionParser(input, scope).TakeAggregateColumn()?.Name ?? input.Name();
+
+    private void Eval()
+    {
+        do
+        {
+            var (at, name) = (input.At, input.Name());
+            input.Require("=");
+            var value = new ExpressionParser(input, scope).Any();
+            var slot = scope.Compute(value.Of, at);
+            scope.CopiesOrder(value, slot);
+            scope.Set(name, slot);
+        }
+        while (input.Take(","));
+    }
+
+    private void Rex()
+    {
+        var start = input.At;
+        var field = input.TakeOption("field") ? input.Name() : null;
+        var at = input.At;
+        var pattern = new StagePattern(Operand.Constant(FieldValue.Of(input.Quoted()), at), scope);
+        var source = scope.Resolve(field ?? (input.TakeOption("field") ? input.Name() : "event.original"), start).Slot;
+        var groups = pattern.GroupNames
+            .Select(name => (Name: name, Slot: scope.NewSlot(at), Before: scope.Previous(name, at))).ToList();
+        if (groups is []) throw Error(at, "rex needs a named group, as in \"user=(?<user>\\w+)\"");
+        foreach (var (name, slot, _) in groups) scope.Set(name, slot);
+        scope.Steps.Add(row =>
+        {
+            var match = row.Slots[source].Items.Select(item => pattern.Match(item, row)).FirstOrDefault(one => one is not null);
+            foreach (var (name, slot, before) in groups)
+            {
+                row.Slots[slot] = match?.Group(name) is { } group ? FieldValue.InferScalar(group)
+                    : before is { } kept ? row.Slots[kept] : default;
+            }
+
+            return true;
+        });
+    }
+
+    private void Fields()
+    {
+        var (start, removes) = (input.At, !input.Take("+") && input.Take("-"));
+        var (chosen, patterns) = (new List<StageColumn>(), new List<Predicate<string>>());
+        Each(at =>
+        {
+            var name = ColumnName();
+            if (!name.Contains('*', StringComparison.Ordinal) || IsQuote(input.Since(at)[^1]) || scope.FindColumn(name) is not null)
+            {
+                chosen.Add(scope.Resolve(name, at));
+                return;
+            }
+
+            var pattern = LikePattern.Parse(name, Dialect.Typed);
+            patterns.Add(one => pattern.Matches(Encoding.UTF8.GetBytes(one)));
+            chosen.AddRange(scope.Columns.Where(column => patterns[^1](column.Name)));
+        });
+        var names = chosen.SelectMany(column => KeysOf(column.Name)).ToHashSet(StringComparer.Ordinal);
+        scope.Removed.Add(name => removes == ((removes && names.Contains(name)) || patterns.Exists(matches => matches(name))));
+        scope.Project([.. removes ? scope.Columns.Except(chosen) : chosen.Distinct()], start, keepsEvents: removes || patterns.Count > 0);
+        var mayMatchTable = patterns.Count > 0 && scope.MayHaveAnyColumn;
+        if (scope is { HasEvents: false, Columns: [] } && !mayMatchTable) throw Error(start, "no column is left");
+    }
+
+    // The keys under which an event's JSON can have a field.
+    private static IEnumerable<string> KeysOf(string name) => [name, EventInputs.FullName(name), $"labels.{name}"];
+
+    private void Rename(int at)
+    {
+        var source = scope.Resolve(ColumnName(), at);
+        input.Require("as");
+        var target = source with { Name = input.Name() };
+        if ((source.Name + target.Name).Contains('*', StringComparison.Ordinal) && !scope.Columns.Contains(source))
+            throw Error(at, "rename has no wildcards");
+        scope.Columns.RemoveAll(column => column.Name == target.Name && column != source);
+        if (scope.Columns.IndexOf(source) is >= 0 and var index) scope.Columns[index] = target;
+        else scope.Columns.Add(target);
+        scope.Removed.Add(KeysOf(source.Name).ToHashSet(StringComparer.Ordinal).Contains);
+    }
+
+    private void Sort(string title)
+    {
+        var (limit, keys) = (GroupParser.ReadLimit(input), new List<OrderKey>());
+        Each(at =>
+        {
+            var isDescending = !input.Take("+") && input.Take("-");
+            var column = scope.Resolve(ColumnName(), at);
+            scope.CheckOrder(column);
+            keys.Add(scope.KeyOf(column.Slot, (!input.Take("asc") && input.Take("desc")) || isDescending));
+        });
+        scope.Order = scope.Order.SortedBy(keys);
+        if (limit > 0) Head(limit.Value, title);
+    }
+
+    private void Head(int count, string title)
+    {
+        var order = scope.Order;
+        scope.Collect(title, weight => new FirstRows(order, count) { WeightMax = weight }, order);
+    }
+
+    private void Dedup(GroupParser groups, string title)
+    {
+        var at = input.At;
+        if (GroupParser.ReadLimit(input) is not (null or 1)) throw Error(at, "dedup keeps one row for each value");
+        var keys = groups.ReadKeys();
+        GroupParser.RequireValues(scope, keys, title);
+        if (input.Take("sortby")) Sort(title);
+        var (order, slots) = (scope.Order, keys.Select(key => key.Slot).ToArray());
+        scope.Collect(title, weight => new UniqueRows(order, slots) { WeightMax = weight }, order);
+    }
+}

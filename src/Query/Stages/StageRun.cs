@@ -1,0 +1,206 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Massif.Events;
+using Massif.Events.Shaped;
+
+namespace Massif.Query.Stages;
+
+/// <summary>Runs stages on events. This is all that a scan knows of them.</summary>
+/// <remarks>
+/// The events may come in any order, and may be divided among several runs that are then merged: the result has the same bytes, and so has
+/// the error at a limit. One thread at a time uses a run.
+/// </remarks>
+public sealed class StageRun
+{
+    /// <summary>The most bytes that the stages keep at a time.</summary>
+    public const long BytesMax = 256 * 1024 * 1024;
+
+    private const long PageBytesMax = 32 * 1024 * 1024;
+
+    private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private readonly StageScope _scope;
+    private readonly StagePhase[] _phases;
+    private readonly StageRow _row;
+    private readonly Action<long> _pace;
+    private readonly ArrayBufferWriter<byte> _json = new();
+    private readonly long _bytesMax;
+    private readonly (long Count, ulong Position)[] _newestOmissions;
+    private readonly List<FieldValue[]> _keptOfEvent = [];
+    private RowCollector _collector;
+    private ColumnAggregator? _columns;
+    private int _phase, _step;
+
+    /// <summary>Prepares a run.</summary>
+    /// <param name="plan">The stages.</param>
+    /// <param name="limit">The most rows of the page.</param>
+    /// <param name="from">The cursor of the page; null for the first.</param>
+    /// <param name="pace">Is called often, with the bytes in use. It may block, or throw to end the run.</param>
+    /// <param name="bytesMax">The most bytes that the stages keep at a time.</param>
+    /// <exception cref="StageException">The cursor is invalid.</exception>
+    public StageRun(StagePlan plan, int limit, string? from, Action<long> pace, long bytesMax = BytesMax)
+    {
+        (_scope, _pace, _bytesMax) = (plan.Scope, pace, bytesMax);
+        var (order, first) = (_scope.Order, from is null ? null : _scope.Order.RowOf(from, _scope.Slots));
+        _phases = [.. _scope.Phases, new([.. _scope.Steps], Page, "the page", order)];
+        _collector = _phases[0].Create(bytesMax);
+        _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes), Fork = () => Pass(_step + 1) };
+        _newestOmissions = new (long, ulong)[NewestRows is null ? 0 : _scope.Omissions.Count];
+        if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
+
+        FirstRows Page(long _) => new(order, limit) { From = first, WeightMax = Math.Min(bytesMax, PageBytesMax) };
+    }
+
+    /// <summary>Gets about the bytes that it keeps.</summary>
+    public long Bytes => _collector.Weight;
+
+    /// <summary>Gets the fields that it reads of an event; null for all.</summary>
+    public FieldSet? Reads => _scope.HasEvents ? null : FieldSet.Union(_scope.Inputs.Select(input => input.Fields ?? FieldSet.None));
+
+    /// <summary>Gets whether the places of events do not matter to it, so that it can take equal ones at once.</summary>
+    public bool TakesRepeats => _collector is GroupedRows && _scope.Inputs.TrueForAll(input => input.Fields is not null);
+
+    /// <summary>Gets whether it has less to do if the newest events come first.</summary>
+    public bool PrefersNewestFirst => _phases[0].Order?.BeginsDescending == true;
+
+    /// <summary>Gets the position of the feed after which events cannot change the result.</summary>
+    public ulong LastPosition { get; } = ulong.MaxValue;
+
+    /// <summary>Gets the position before which further events cannot change the result.</summary>
+    public ulong FirstPosition => NewestRows?.Following is { } row ? (ulong)row[StageRow.PositionSlot].Integer : 0;
+
+    /// <summary>Gets whether its groups so far have a <c>dc</c>.</summary>
+    public bool CountsDistinct => DistinctStates.Any();
+
+    /// <inheritdoc cref="StageRow.Omitted"/>
+    internal IReadOnlyList<long> Omitted => _row.Omitted;
+
+    internal bool KeepsNewestRows => NewestRows is not null;
+
+    /// <summary>Gets whether abridged parts have left out hashes that an exact <c>dc</c> may need.</summary>
+    internal bool IsUndecided => DistinctStates.Any(state => state.IsUndecided);
+
+    private IEnumerable<DistinctState> DistinctStates => (_collector as GroupedRows)?.DistinctStates ?? [];
+
+    private FirstRows? NewestRows => _phases[0].Order is { IsNewestFirst: true } ? _collector as FirstRows : null;
+
+    /// <summary>Takes the rows of a shape that match the filter, if it <see cref="TakesRepeats"/>.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Add(ShapeRows shape, RowSet rows)
+    {
+        if (rows.IsEmpty) return;
+        _row.Slots[StageRow.PositionSlot] = _row.Slots[StageRow.IndexSlot] = FieldValue.OfTime(0);
+        _columns ??= new(_scope, (GroupedRows)_collector, _row, () => Pass(firstStep: 0));
+        _columns.Add(shape, rows);
+        if (_collector.IsOverfull) throw TooLarge(_phase, _collector);
+    }
+
+    /// <summary>Takes an event that matches the filter.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Add(in EventView view, FeedPlace place, in EventId id)
+    {
+        var slots = _row.Slots;
+        slots[StageRow.PositionSlot] = FieldValue.OfTime((long)place.Position); // Times are the values that compare fastest.
+        slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
+        if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
+        foreach (var (slot, read, _) in _scope.Inputs) slots[slot] = read(view, id);
+        if (_scope.Trace is { } trace)
+            slots[trace.EventSlot] = FieldValue.Of(RowOrigin.Of(view, new(place, id), isNew: place.Position > trace.NewAfter));
+        _keptOfEvent.Clear();
+        Pass(firstStep: 0);
+        for (var i = 0; i < _newestOmissions.Length; i++)
+            if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, place.Position);
+        if (_keptOfEvent is []) return;
+        _json.ResetWrittenCount();
+        using (var json = new Utf8JsonWriter(_json, Readable)) EventJson.Write(json, view, id);
+        var whole = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
+        foreach (var kept in _keptOfEvent) kept[StageRow.EventSlot] = whole;
+    }
+
+    /// <summary>Returns what it has made of its events, for <see cref="Merge"/>.</summary>
+    /// <param name="isCanonical">Whether the bytes must depend on the events alone, because they are compared. That takes longer.</param>
+    public byte[] ToPart(bool isCanonical = false)
+    {
+        // Runs skip different events before this position, and Write then ignores the counts.
+        var first = isCanonical ? FirstPosition : 0;
+        var part = new ArrayBufferWriter<byte>();
+        part.WriteInt32(_row.Omitted.Length);
+        foreach (var count in _row.Omitted) part.WriteVariable(first > 0 ? 0 : (ulong)count);
+        foreach (var (_, position) in _newestOmissions) part.WriteVariable(position < first ? 0 : position);
+        _collector.Write(part, isCanonical);
+        return part.WrittenSpan.ToArray();
+    }
+
+    /// <summary>Returns whether its groups are too large to send. That never ends, whatever the order of the events.</summary>
+    /// <param name="mayAbridge">Whether it will be asked to <see cref="Abridge"/> first.</param>
+    public bool OutgrowsPart(bool mayAbridge) => _collector is not FirstRows && Bytes > PageBytesMax
+        && (!mayAbridge || Bytes - DistinctStates.Sum(state => state.AbridgeableWeight) > PageBytesMax);
+
+    /// <summary>Abridges the large sets of <c>dc</c> if all sets together exceed a length. No events may follow.</summary>
+    public void Abridge(long maxBytes)
+    {
+        if (DistinctStates.Sum(state => state.HashBytes) <= maxBytes) return;
+        foreach (var state in DistinctStates) state.AbridgeIfLarge();
+    }
+
+    /// <summary>Adds the part of a run with the same arguments and other events.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Merge(ReadOnlySpan<byte> part)
+    {
+        var reader = new BinaryFormReader(part);
+        foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
+        for (var i = 0; i < _newestOmissions.Length; i++) NoteOmission(i, reader.ReadVariable());
+        _collector.Merge(ref reader);
+        if (_collector.IsOverfull) throw TooLarge(_phase, _collector);
+        _pace(Bytes);
+    }
+
+    /// <summary>Runs the remaining stages, and writes the members of the response. It can be called once.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Write(Utf8JsonWriter json, Func<bool> isFull)
+    {
+        // Cores skip different events outside of these positions, so they agree only on whether anything was left out within them.
+        for (var i = 0; i < _newestOmissions.Length && (FirstPosition > 0 || LastPosition < ulong.MaxValue); i++)
+            _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageRow.Uncounted : 0;
+        new StageResult(_scope, _row).Write(json, Finish(), isFull);
+    }
+
+    /// <summary>Runs the remaining stages, and returns the page. It can be called once.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    internal FirstRows Finish()
+    {
+        while (++_phase < _phases.Length)
+        {
+            var source = _collector;
+            _collector = _phases[_phase].Create(Math.Max(_bytesMax - source.Weight, _bytesMax / 8));
+            if (!source.Drain(_row, () => Pass(firstStep: 0))) throw TooLarge(_phase - 1, source);
+        }
+
+        return (FirstRows)_collector;
+    }
+
+    // The JSON is made only for rows that are kept, but limits must not depend on which were kept for a while.
+    private static long SizeOf(in EventView view) =>
+        1_024 + ((view.Raw.Length + view.Values.Length) * (view.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~') ? 8L : 2L));
+
+    private void NoteOmission(int reason, ulong position) =>
+        _newestOmissions[reason] = (_row.Omitted[reason], Math.Max(_newestOmissions[reason].Position, position));
+
+    private void Pass(int firstStep)
+    {
+        _pace(Bytes);
+        var steps = _phases[_phase].Steps;
+        var forkingStep = _step;
+        _step = firstStep;
+        while (_step < steps.Length && steps[_step](_row)) _step++;
+        var hasPassed = _step == steps.Length;
+        _step = forkingStep;
+        if (!hasPassed) return;
+        if (_collector.Add(_row) is { } kept && _phase == 0 && _scope.HasEvents) _keptOfEvent.Add(kept);
+        if (_collector.IsOverfull) throw TooLarge(_phase, _collector);
+    }
+
+    private StageException TooLarge(int phase, RowCollector collector) =>
+        new($"{_phases[phase].Title} exceeds the memory limit of 256 MiB, which holds {collector.Advice}");
+}

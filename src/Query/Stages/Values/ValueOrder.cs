@@ -1,0 +1,74 @@
+using System.Globalization;
+using Massif.Events;
+
+namespace Massif.Query.Stages;
+
+/// <summary>Compares values by their types. From <see cref="Dialect.Decoded"/>, <see cref="Collation"/> orders them instead.</summary>
+internal static class ValueOrder
+{
+    private static readonly string[] TimeFormats =
+        ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ss.FFFFFFFK", "yyyy-MM-dd HH:mmK", "yyyy-MM-dd HH:mm:ss.FFFFFFFK"];
+
+    private static readonly Comparer<FieldValue> Strict = Comparer<FieldValue>.Create((one, other) => Sort(one, other, isStrict: true));
+
+    /// <summary>Orders any two values, first by type. If strict, it also orders 2 and 2.0.</summary>
+    public static int Sort(in FieldValue one, in FieldValue other, bool isStrict)
+    {
+        if (one.Type != other.Type) return one.Type < other.Type ? -1 : 1;
+        var order = one.Type switch
+        {
+            FieldType.Number => one.Number.CompareTo(other.Number),
+            FieldType.Time => one.Integer.CompareTo(other.Integer),
+            FieldType.Address => Nullable.Compare(AddressOf(one)?.Value, AddressOf(other)?.Value),
+            FieldType.Array => one.Items.AsSpan().SequenceCompareTo(other.Items, Strict),
+            _ => ByCodePoints(one.Text, other.Text),
+        };
+        return order == 0 && isStrict && one.Type is FieldType.Number or FieldType.Address ? ByCodePoints(one.Text, other.Text) : order;
+    }
+
+    /// <summary>Compares for <c>&lt;</c> and <c>&gt;</c>; null if a number or a time meets something else.</summary>
+    public static int? Compare(in FieldValue one, in FieldValue other)
+    {
+        if (one.Type == FieldType.Time || other.Type == FieldType.Time)
+            return TimeOf(other) is { } time ? TimeOf(one)?.CompareTo(time) : null;
+        var (isNumber, isOtherNumber) = (one.AsNumber(out var left) != NumberForm.None, other.AsNumber(out var right) != NumberForm.None);
+        if (isNumber || isOtherNumber) return isNumber && isOtherNumber ? left.CompareTo(right) : null;
+        return AddressOf(one) is { } first && AddressOf(other) is { } second
+            ? first.Value.CompareTo(second.Value)
+            : ByCodePoints(one.Text, other.Text);
+    }
+
+    /// <summary>Compares for <c>==</c>, where an address equals the networks that contain it.</summary>
+    public static bool AreEqual(in FieldValue one, in FieldValue other) => (one.Type, other.Type) switch
+    {
+        (FieldType.Number, FieldType.Number) or (FieldType.Time, _) or (_, FieldType.Time) => Compare(one, other) == 0,
+        (FieldType.Address, _) => IsIn(one, other),
+        (_, FieldType.Address) => IsIn(other, one),
+        (FieldType.Boolean, _) or (_, FieldType.Boolean) => one.Text.Equals(other.Text, StringComparison.OrdinalIgnoreCase),
+        _ => one.Text == other.Text,
+    };
+
+    private static bool IsIn(in FieldValue address, in FieldValue network) =>
+        AddressOf(address) is { } known && AssetNetwork.TryParse(network.Text, out var range) && range.Has(known);
+
+    /// <summary>Reads a time, or an ISO 8601 text, which is in UTC unless it has an offset.</summary>
+    public static long? TimeOf(in FieldValue value)
+    {
+        if (value.Type != FieldType.Text) return value.Type == FieldType.Time ? value.Integer : null;
+        if (Rfc3339.TryParse(value.Text, out var exact)) return exact;
+        var culture = CultureInfo.InvariantCulture;
+        return DateTimeOffset.TryParseExact(value.Text, TimeFormats, culture, DateTimeStyles.AssumeUniversal, out var time)
+            && time.Year is > 1678 and < 2261 ? (time - DateTimeOffset.UnixEpoch).Ticks * 100 : null;
+    }
+
+    public static IpAddress? AddressOf(in FieldValue value) => IpAddress.TryParse(value.Text, out var address) ? address : null;
+
+    /// <summary>Orders texts as their UTF-8 bytes. In UTF-16, surrogates would come before U+E000.</summary>
+    public static int ByCodePoints(string one, string other)
+    {
+        var same = one.AsSpan().CommonPrefixLength(other);
+        return same == one.Length || same == other.Length ? one.Length - other.Length : Rank(one[same]) - Rank(other[same]);
+
+        static int Rank(char unit) => char.IsSurrogate(unit) ? unit + 0x10000 : unit;
+    }
+}
