@@ -354,7 +354,4 @@
     - file: src/Archive/ColdTier.cs
       find: 'damaged.Hash == entry.Hash ||'
       replace: 'damaged.Hash != entry.Hash ||'
-  scenario: Holds
-  replicas: 4
-  violates: [Recovered]
-  seed: 390152989
+  test: ColdLossTests.An_object_with_the_same_events_in_other_blocks_takes_the_place_of_a_lost_one

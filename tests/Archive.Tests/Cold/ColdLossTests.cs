@@ -47,6 +47,30 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
+    public async Task An_object_with_the_same_events_in_other_blocks_takes_the_place_of_a_lost_one()
+    {
+        using var core = new ColdCore(_store, keepsApart: false);
+        using var other = new ColdCore(_store, keepsApart: false);
+        other.Archive.ReopenWith(options => options with { FileBytes = 1 << 20 });
+        foreach (var one in new[] { core, other })
+        {
+            one.Configure(cold => cold with { ObjectBytes = 1 << 20 });
+            one.Add(20);
+            one.Offload();
+        }
+
+        var (lost, substitute) = (core.Objects.MaxBy(entry => entry.Events)!, other.Objects.MaxBy(entry => entry.Events)!);
+        Assert.NotEqual(lost.Hash, substitute.Hash);
+        Assert.False(await core.Tier.SubstituteAsync(substitute, core.Now, default));
+        Assert.True(_store.Objects.TryRemove(lost.Name, out _));
+        Assert.Throws<IOException>(() => core.Open.View.Read(lost.Last));
+
+        Assert.True(await core.Tier.SubstituteAsync(substitute, core.Now, default));
+        Assert.Equal(0, core.Settle().Damaged);
+        core.AssertComplete();
+    }
+
+    [Fact]
     public void A_loss_that_a_read_finds_outlasts_an_immediate_crash()
     {
         _core.Offload();
