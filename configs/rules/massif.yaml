@@ -23,7 +23,7 @@ rules:
     title: Log source is no longer understood
     description: >-
       The share of the source's lines that no parser understands has jumped, so rules may miss its events. An update or a configuration
-      change may have altered the log format. massif get sources shows samples of these lines.
+      change may have altered the log format. At the edge, massif sources -c node.yaml shows samples of these lines.
     severity: medium
     attack: [T1685]
     where: event.dataset == massif and event.action == source_unparsed

@@ -39,7 +39,7 @@ internal static class AgentCommandLine
             FileCheck
                 .CreateCommand("agent.yaml, probe and parser files, OSSIM plugins (*.cfg), or GeoIP databases (*.mmdb)", Check)
                 .WithExamples("massif check-config /etc/massif/agent.yaml"),
-            GetCommand.Create(sources: null),
+            GetCommand.Create(),
             HelpCommand
                 .Create(static (_, _) => throw Failure.Invalid($"The package massif-agent has no full reference. {Advice} for it."))
                 .WithExamples("massif help agent join"),

@@ -17,7 +17,7 @@ internal static class Habits
     // The commands that work within a tenant, with those below them.
     private static readonly string[] PerTenant =
     [
-        "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "domain history", "user", "token", "intel", "table",
+        "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "user", "token", "intel", "table",
         "asset", "scan", "exposure", "process", "dashboard", "report", "rules", "ledger status", "ledger prove",
         "ledger policy", "evidence ls", "evidence show", "evidence export", "evidence backup", "evidence release",
         "evidence limits", "ledger ls", "ledger erase",

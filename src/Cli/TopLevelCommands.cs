@@ -42,7 +42,7 @@ internal static class TopLevelCommands
         ]),
         ("Configure parsing, detection, and outputs",
         [
-            ("get", () => GetCommand.Create(SourcesCommand.Create())),
+            ("get", GetCommand.Create),
             ("rules", RulesCommand.Create),
             ("intel", IntelCommand.Create),
             ("table", TableCommand.Create),

@@ -53,7 +53,7 @@ public static class ArchiveShortening
         if (losses.SequenceEqual(next.ArchiveShortened)) return null;
         return losses.Count == 0
             ? $"has {Key}, but shortens nothing"
-            : $"would give up archived events ({string.Join("; ", losses)}). If that is intended, use: massif archive set";
+            : $"would give up archived events ({string.Join("; ", losses)}). To do so, use massif retention set or archive set";
     }
 
     internal static List<string> Read(YamlMap map)

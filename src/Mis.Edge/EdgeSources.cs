@@ -227,7 +227,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         Message = "cannot use {File}: {Reason}. An agent that stops while this edge restarts will raise no alarm")]
     private static partial void LogAgentsNotKept(ILogger logger, string file, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "massif get sources will show no sample lines: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "massif sources -c will show no sample lines: {Reason}")]
     private static partial void LogNoSamples(ILogger logger, string reason);
 
     private sealed class Question<T>(Func<EdgeHost, T> question) : IHostRequest

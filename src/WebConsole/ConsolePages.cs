@@ -59,7 +59,6 @@ internal static class ConsolePages
         app.MapGet("/complete", (HttpRequest request, CompletionRoute route) => route.AnswerAsync(request));
         LedgerDownloads.Map(app);
         app.MapGet("/incidents/{id}/report", Incidents.Pages.CaseDownload.SendAsync);
-        PathAliases.Map(app);
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(render => render.ContentSecurityFrameAncestorsPolicy = null);
     }
 

@@ -49,7 +49,7 @@ public sealed class HelpTests
 
     [Fact]
     public async Task An_alias_has_the_help_of_its_command() =>
-        Assert.Equal(await InProcess.RunAsync("help", "user", "set"), await InProcess.RunAsync("help", "people", "set"));
+        Assert.Equal(await InProcess.RunAsync("help", "scan", "ls"), await InProcess.RunAsync("help", "scan", "list"));
 
     [Fact]
     public void Every_option_and_argument_is_described() =>

@@ -9,7 +9,7 @@ public sealed class SingleCommandTests
 
     [Theory]
     [InlineData("block ls", "massif blocks")] // Not a block of the address "ls".
-    [InlineData("sources --address 127.0.0.1:9100", "massif get sources")]
+    [InlineData("source ls --address 127.0.0.1:9100", "massif sources")]
     [InlineData("user add ann viewer", "massif user set")]
     [InlineData("unblock 192.0.2.1 --dry-run --yes", "massif unblock")]
     public void Synonyms_and_shared_options_work(string line, string path)

@@ -41,7 +41,7 @@ public sealed class UnknownArgumentTests
     [Theory]
     [InlineData("serach x", "Unrecognized command or argument 'serach'. Did you mean search?", "massif")]
     [InlineData("alarm shwo 1db601", "Unrecognized command or argument 'shwo'. Did you mean show?", "massif alarm")]
-    [InlineData("deny x", "Unrecognized command or argument 'deny'. Did you mean command deny?", "massif")]
+    [InlineData("suspend x", "Unrecognized command or argument 'suspend'. Did you mean command suspend?", "massif")]
     [InlineData("scan add x", "Unrecognized command or argument 'add'. Did you mean import?", "massif scan")]
     [InlineData("version", "Unrecognized command or argument 'version'. Did you mean --version?", "massif")]
     [InlineData("edge prevew -c x", "Unrecognized command or argument 'prevew'. Did you mean preview?", "massif edge")]
@@ -51,7 +51,7 @@ public sealed class UnknownArgumentTests
     [InlineData("search --cuont", "Unrecognized option '--cuont'. Did you mean --count?", "massif search")]
     [InlineData("search x --dom=y", "Unrecognized option '--dom'. Did you mean --domain?", "massif search")]
     [InlineData("status -json", "Unrecognized option '-json'. Did you mean --json?", "massif status")]
-    [InlineData("people ls --jsn", "Unrecognized option '--jsn'. Did you mean --json?", "massif user ls")]
+    [InlineData("users ls --jsn", "Unrecognized option '--jsn'. Did you mean --json?", "massif user ls")]
     [InlineData("check-config --hlep", "Unrecognized option '--hlep'. Did you mean --help?", "massif check-config")]
     [InlineData("output add a --to file path=x --bogus", "Unrecognized option '--bogus'.", "massif output add")]
     public async Task A_misspelling_is_an_error_with_a_suggestion(string line, string message, string command) =>

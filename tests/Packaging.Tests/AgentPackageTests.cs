@@ -44,7 +44,7 @@ public sealed class AgentPackageTests(Packages packages) : IDisposable
     {
         string[] lines =
         [
-            "status", "core -c node.yaml", "agent invite", "agent ls --json", "get sources", "sources -c node.yaml", "help search",
+            "status", "core -c node.yaml", "agent invite", "agent ls --json", "sources -c node.yaml", "help search",
             "help --markdown", "check-config node.yaml", "check-config rules.yaml",
         ];
         await RunAsync("echo 'id: core1' >node.yaml; echo 'rules: []' >rules.yaml");

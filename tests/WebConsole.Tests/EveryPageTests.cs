@@ -58,19 +58,6 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "2 events" }).WaitForAsync();
     }
 
-    [Fact]
-    public async Task The_URLs_of_the_first_release_redirect()
-    {
-        using var browser = await domain.Team.SignInAsync("carol", PersonRole.Viewer);
-        (string, string)[] paths =
-            [("/map?node=core2", "/topology?node=core2"), ("/commands/a1", "/blocks/a1"), ("/changes", "/audit"), ("/people", "/users")];
-        foreach (var (alias, path) in paths)
-        {
-            using var response = await browser.GetAsync(alias);
-            Assert.Equal(path, response.Headers.Location?.OriginalString);
-        }
-    }
-
     /// <summary>Goes to another page as a link does, which keeps the scripts loaded, and waits until the previous one is gone.</summary>
     private static async Task NavigateAsync(IPage page, string path)
     {

@@ -45,10 +45,9 @@ internal sealed record ArchiveEdit
     private DomainArchive ApplyDays(DomainArchive archive, DomainDescription domain)
     {
         if (Days is < 1 or > DomainArchive.MaxDays)
-            throw Failure.Invalid(FormattableString.Invariant($"--days must be from 1 to {DomainArchive.MaxDays}."));
+            throw Failure.Invalid(FormattableString.Invariant($"DAYS must be from 1 to {DomainArchive.MaxDays}."));
         if (Channel is null)
             return ResetsChannel ? throw Failure.Invalid("--default needs --channel.") : archive with { Days = Days ?? archive.Days };
-        if (ResetsChannel == Days is not null) throw Failure.Invalid("--channel needs either --days or --default.");
         if (Channel != "events" && !archive.Channels.ContainsKey(Channel) && domain.Channels.All(known => known.Name != Channel))
             throw Failure.Invalid($"The domain has no channel {Channel}. Add it with: massif domain add channel {Channel}");
         var channels = archive.Channels.ToDictionary();

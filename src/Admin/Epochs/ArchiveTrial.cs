@@ -42,7 +42,7 @@ internal static class ArchiveTrial
         if (!force && cores.Any(core => core.Preview?.Uncataloged is not null))
         {
             throw Failure.NotDone("Nothing was changed: the store has history of this domain that is older than the retention. "
-                + "Raise --days to keep it, or add --force to delete it.");
+                + "To keep it, first raise the days with massif retention set; or add --force to delete it.");
         }
 
         var isNewStore = archive.Cold is { } store && store.Location() != session.Domain.Archive?.Cold?.Location();

@@ -66,7 +66,7 @@ internal static class SpanGuard
 
         return domain.Archive is null
             ? "First make the cores' settings those of the domain: massif archive set"
-            : "Compare the settings with massif archive show, and first give the domain the longest with massif archive set";
+            : "Compare the settings with massif archive show, and first give the domain the longest with massif retention set";
     }
 
     private static ArchiveCoverage SuccessorOf(DomainSession session, string core, string text)

@@ -13,7 +13,7 @@ namespace Massif.Cli;
 internal static class ArchiveCommand
 {
     /// <summary>Creates the command.</summary>
-    public static Command Create() => new("archive", "Set the retention of events, back them up or offload them, or handle lost history.")
+    public static Command Create() => new("archive", "Set the cold store, back up or offload events, or handle lost history.")
     {
         ArchiveSettingCommands.CreateShow(), ArchiveSettingCommands.CreateSet(),
         CreateBackup(), ArchiveExportCommand.Create(), CreateOffload(),

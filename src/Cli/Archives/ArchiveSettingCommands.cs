@@ -36,44 +36,46 @@ internal static class ArchiveSettingCommands
             Description = "Continue although up to f cores cannot use a new store or report a longer retention under Object " +
                 "Lock, or although the store has older objects of this domain, which are then deleted.",
         };
-        var json = new Option<bool>("--json") { Description = "Print the settings and their effect on each core as one JSON object." };
-        var yes = Help.YesOption();
+        var (json, yes) = (PlanOption(), Help.YesOption());
         var command = new Command(
             "set",
-            "Change how long the cores keep events, and their cold store. New and replaced cores get the same settings and keys. " +
+            "Change the cold store of the cores. New and replaced cores get the same settings and keys. " +
             "Settings without an option stay as they are; the first run starts from the longest retention of any core, and the store " +
-            "that they share. The cores first try a new store, and count what the change would delete. The change starts a new epoch.\n\n" +
+            "that they share. The cores first try a new store, and count what the change would delete. The change starts a new epoch. " +
+            "For the retention, see \"massif retention set\".\n\n" +
             "Exit status:\n0: The domain has these settings.\n1: It was not changed.\n2: Invalid arguments or configuration.\n" +
             "6: The change is a proposal that needs more signatures.");
         foreach (var option in options.All.Concat([force, json, yes, Confirmation.DryRunOption()])) command.Add(option);
-        command.Bind(async (parse, session, cancel) =>
-        {
-            var change = new ArchiveChange(session, options.Read(parse), parse.GetValue(force));
-            var plan = await change.PlanAsync(cancel);
-            var isJson = parse.GetValue(json);
-            if (isJson) session.Show(ApiJson.Write(plan));
-            Tell(ArchiveSettingLines.Of(plan));
-            Tell((await change.ApplyAsync(plan, parse.GetValue(yes), isQuiet: isJson, cancel)).Lines);
+        command.Bind((parse, session, cancel) => RunAsync(
+            session, new(session, options.Read(parse), parse.GetValue(force)), parse.GetValue(json), _ => parse.GetValue(yes), cancel));
+        return command.WithExamples("massif archive set --cold s3://logs/massif --cold-key cold.key --object-lock");
+    }
 
-            void Tell(IEnumerable<string> lines)
+    /// <summary>Makes the option that prints a change as JSON.</summary>
+    public static Option<bool> PlanOption() =>
+        new("--json") { Description = "Print the settings and their effect on each core as one JSON object." };
+
+    /// <summary>Shows what a change means for each core, and makes it. It prompts unless <paramref name="isAgreed"/> holds.</summary>
+    public static async Task RunAsync(
+        DomainSession session, ArchiveChange change, bool isJson, Func<ArchivePlan, bool> isAgreed, CancellationToken cancel)
+    {
+        var plan = await change.PlanAsync(cancel);
+        if (isJson) session.Show(ApiJson.Write(plan));
+        Tell(ArchiveSettingLines.Of(plan));
+        Tell((await change.ApplyAsync(plan, isAgreed(plan), isQuiet: isJson, cancel)).Lines);
+
+        void Tell(IEnumerable<string> lines)
+        {
+            foreach (var line in lines)
             {
-                foreach (var line in lines)
-                {
-                    if (isJson) session.Say(line);
-                    else session.Show(line);
-                }
+                if (isJson) session.Say(line);
+                else session.Show(line);
             }
-        });
-        return command.WithExamples(
-            "massif archive set --days 400 --cold s3://logs/massif --cold-key cold.key --object-lock",
-            "massif archive set --channel debug --days 3 --dry-run  # show what it would delete");
+        }
     }
 
     private sealed class EditOptions
     {
-        private readonly Option<int?> _days = new("--days") { Description = "Keep events for N days.", HelpName = "N" };
-        private readonly Option<string?> _channel = Text("--channel", "NAME", "Apply --days only to this channel's new events.");
-        private readonly Option<bool> _default = new("--default") { Description = "With --channel, remove its own retention." };
         private readonly Option<string?> _url = Text("--cold", "URL", "The cold store: s3://BUCKET/PREFIX or a file URL.");
         private readonly Option<bool> _noCold = new("--no-cold") { Description = "Stop using the cold store and its objects." };
         private readonly Option<string?> _key =
@@ -94,13 +96,10 @@ internal static class ArchiveSettingCommands
             new("--object-lock") { Description = "Lock objects for their retention. Turn it off with --object-lock false." };
 
         public IEnumerable<Option> All =>
-            [_days, _channel, _default, _url, _noCold, _key, _oldKeys, _removedKeys, _endpoint, _region, _pathStyle, _objectLock];
+            [_url, _noCold, _key, _oldKeys, _removedKeys, _endpoint, _region, _pathStyle, _objectLock];
 
         public ArchiveEdit Read(ParseResult parse) => new()
         {
-            Days = parse.GetValue(_days),
-            Channel = parse.GetValue(_channel),
-            ResetsChannel = parse.GetValue(_default),
             Url = parse.GetValue(_url),
             RemovesStore = parse.GetValue(_noCold),
             Key = parse.GetValue(_key) is { } file ? ReadKey(file) : null,

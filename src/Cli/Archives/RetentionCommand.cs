@@ -20,43 +20,64 @@ internal static class RetentionCommand
 
     private static Command Set()
     {
-        var days = new Argument<int>("DAYS") { Description = "How many days to keep events.", CustomParser = ParseDays };
+        var days = new Argument<int?>("DAYS")
+        {
+            Description = "How many days to keep events.",
+            Arity = ArgumentArity.ZeroOrOne,
+            CustomParser = ParseDays,
+        };
         var channel = new Option<string?>("--channel") { Description = "Set it only for this channel's new events.", HelpName = "NAME" };
+        var reset = new Option<bool>("--default") { Description = "With --channel and instead of DAYS: remove its own retention." };
+        var force = new Option<bool>("--force")
+        {
+            Description = "Continue although up to f cores report a longer retention under Object Lock or cannot use the cold " +
+                "store, or although that store has older objects of this domain, which are then deleted.",
+        };
         // The change is the provider's, so the session must not enter the tenant, as it would with the usual option.
         var tenant = new Option<string?>("--tenant") { Description = "Set it for this tenant.", HelpName = "NAME" };
-        var yes = Help.YesOption();
+        var (json, yes) = (ArchiveSettingCommands.PlanOption(), Help.YesOption());
         var command = new Command(
             "set",
             "Change the retention on all cores. A shorter one first shows what it deletes, and needs a confirmation. Legal holds " +
             "override it. Tenants without their own retention follow that of the tenant default. It requires the role admin, " +
             "and starts a new epoch. For the cold store, see \"massif archive set\".")
         {
-            days, channel, tenant, yes, Confirmation.DryRunOption(),
+            days, channel, reset, tenant, force, json, yes, Confirmation.DryRunOption(),
         };
-        command.Bind(async (parse, session, cancel) =>
+        command.Validators.Add(result =>
         {
-            if (parse.GetValue(days) is < 1 or > DomainArchive.MaxDays)
-                throw Failure.Invalid(Invariant($"DAYS must be from 1 to {DomainArchive.MaxDays}."));
-            var edit = new ArchiveEdit { Days = parse.GetValue(days), Channel = parse.GetValue(channel) };
-            var change = new ArchiveChange(session, edit, force: false) { Tenant = parse.GetValue(tenant) ?? DomainTenant.DefaultName };
-            var plan = await change.PlanAsync(cancel);
-            foreach (var line in ArchiveSettingLines.Of(plan)) session.Show(line);
-
-            // Under Object Lock, a longer retention cannot be taken back either.
-            var isSafe = plan.Shortened.Count == 0
-                && plan.Cores.All(core => core.Preview is { Expired: null, Keeps.Cold: not { ObjectLock: true } });
-            return await change.ApplyAsync(plan, parse.GetValue(yes) || isSafe, isQuiet: false, cancel);
+            if (result.GetResult(days) is { Tokens.Count: > 0 } == result.GetValue(reset))
+                result.AddError("Specify either DAYS, or --default with --channel.");
+        });
+        command.Bind((parse, session, cancel) =>
+        {
+            var edit = new ArchiveEdit
+            {
+                Days = parse.GetValue(days),
+                Channel = parse.GetValue(channel),
+                ResetsChannel = parse.GetValue(reset),
+            };
+            var change = new ArchiveChange(session, edit, parse.GetValue(force))
+            {
+                Tenant = parse.GetValue(tenant) ?? DomainTenant.DefaultName,
+            };
+            return ArchiveSettingCommands.RunAsync(
+                session, change, parse.GetValue(json), plan => parse.GetValue(yes) || IsSafe(plan), cancel);
         });
         return command.WithExamples(
             "massif retention set 90", "massif retention set 365 --channel events", "massif retention set 7 --tenant acme --dry-run");
     }
 
-    private static int ParseDays(ArgumentResult result)
+    // Under Object Lock, a longer retention cannot be taken back either.
+    private static bool IsSafe(ArchivePlan plan) =>
+        plan.Shortened.Count == 0 && plan.Cores.All(core => core.Preview is { Expired: null, Keeps.Cold: not { ObjectLock: true } });
+
+    private static int? ParseDays(ArgumentResult result)
     {
         var text = result.Tokens[0].Value;
         if (int.TryParse(text.EndsWith('d') ? text[..^1] : text, CultureInfo.InvariantCulture, out var days)) return days;
         result.AddError($"DAYS is \"{text}\"; expected a number of days, such as 90.");
-        return 0;
+        return null;
     }
 
     private static Command List()

@@ -7,7 +7,7 @@ using Massif.Domain;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif history</c>, also as <c>massif domain history</c>: who changed what, and when.</summary>
+/// <summary><c>massif history</c>: who changed what, and when.</summary>
 internal static class HistoryCommand
 {
     private const int Kept = 1_000;

@@ -92,7 +92,7 @@ internal static class ColdCommand
     private static string HeadingOf(ColdVerdict refusal) => refusal switch
     {
         ColdVerdict.Abandoned => "Not what the ledger has at their positions, such as events that a restore has left behind",
-        ColdVerdict.Expired => "Older than the retention. The cores WILL DELETE them unless you raise it now: massif archive set",
+        ColdVerdict.Expired => "Older than the retention. The cores WILL DELETE them unless you raise it now: massif retention set",
         ColdVerdict.Missing => "Missing or altered in the cores' own store",
         ColdVerdict.Blocked => "Behind a gap that is not written off, or of a channel that the cores do not store apart",
         _ => "Confirmed neither by f + 1 signatures nor by seals",

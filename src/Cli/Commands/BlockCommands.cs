@@ -1,37 +1,29 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Replicated.Commands;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif command deny</c> and <c>allow</c>.</summary>
+/// <summary><c>massif block</c> and <c>massif command allow</c>.</summary>
 internal static class BlockCommands
 {
-    /// <summary>Makes <c>deny</c>.</summary>
-    public static Command CreateDeny() => Create(
-        CommandVerb.Deny,
-        "Block addresses. Edges add them to their block lists, which the configured enforcers apply. Without --yes, the command first " +
-        "shows who would be affected. Success does not imply that a firewall has fetched the block; \"massif command ls\" shows that." +
-        "\n\nExit status:\n0: Success.\n1: An edge did not apply the command.")
-        .WithExamples(
-            "massif command deny 198.51.100.7 --for 1h --reason \"password guessing\"",
-            "massif command deny 198.51.100.0/28 --edge edge1 --dry-run",
-            "massif command deny --file addresses.txt --for 12h --yes --json");
-
-    /// <summary>Makes <c>massif block</c>, which is <c>deny</c> without the need for <c>--yes</c> in scripts.</summary>
+    /// <summary>Makes <c>massif block</c>.</summary>
     public static Command CreateBlock() => Create(
+        "block",
         CommandVerb.Deny,
         "Block addresses at the edges. At a terminal, it first shows who would be affected and asks. Traffic stops only where a " +
         "firewall fetches the list or an enforcer applies it; the output and \"massif blocks\" say whether one has." +
-        "\n\nExit status:\n0: Success.\n1: The block was rejected, or an edge did not apply it.",
-        "block")
-        .WithExamples("massif block 198.51.100.7", "massif block 198.51.100.0/28 --for 1w --reason \"password guessing\"");
+        "\n\nExit status:\n0: Success.\n1: The block was rejected, or an edge did not apply it.")
+        .WithExamples(
+            "massif block 198.51.100.7",
+            "massif block 198.51.100.0/28 --for 1w --reason \"password guessing\"",
+            "massif block --file addresses.txt --for 12h --json");
 
     /// <summary>Makes <c>allow</c>.</summary>
     public static Command CreateAllow() => Create(
+        "allow",
         CommandVerb.Allow,
         "Exempt addresses from blocking. This overrides every block, including later and more specific ones. The command asks for " +
         "confirmation if the network is larger than any block can be.")
@@ -56,7 +48,7 @@ internal static class BlockCommands
         return length;
     }
 
-    private static Command Create(CommandVerb verb, string description, string? shortName = null)
+    private static Command Create(string name, CommandVerb verb, string description)
     {
         var addresses = new Argument<string[]>("ADDRESS")
         {
@@ -73,7 +65,6 @@ internal static class BlockCommands
         {
             Description = "Show what would happen and who would be affected, without changing anything.",
         };
-        var name = shortName ?? YamlMap.Word(verb);
         var command = new Command(name, description)
         {
             addresses, file, edges, all, length, reason, yes, dry, json, domain, new TenantOption(),
@@ -102,8 +93,8 @@ internal static class BlockCommands
             }
 
             // An allow is often urgent: somebody is locked out.
-            var asks = !parse.GetValue(yes) && (shortName is null || Confirmation.HasTerminal(parse));
-            if (asks && (verb != CommandVerb.Allow || ranges.Any(CommandLimits.IsLarge)))
+            var asks = verb == CommandVerb.Allow ? ranges.Any(CommandLimits.IsLarge) : Confirmation.HasTerminal(parse);
+            if (asks && !parse.GetValue(yes))
             {
                 await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
                 session.Confirm();

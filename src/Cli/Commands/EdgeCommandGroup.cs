@@ -10,10 +10,9 @@ internal static class EdgeCommandGroup
     {
         var command = new Command(
             "command",
-            "Block addresses and send other commands to edges. An edge executes a command once f + 1 cores have signed it, within its " +
+            "Send commands to edges, and manage them and blocks. An edge executes a command once f + 1 cores have signed it, within its " +
             "local limits, and reverts it on expiry. See docs/respond/blocking.md.")
         {
-            BlockCommands.CreateDeny(),
             BlockCommands.CreateAllow(),
             RestrictCommands.CreateRestrict(),
             RestrictCommands.CreateSuspend(),
@@ -30,7 +29,7 @@ internal static class EdgeCommandGroup
         foreach (var child in command.Subcommands.Where(one => !one.Options.OfType<TenantOption>().Any()))
             child.Add(new TenantOption());
         return command.WithExamples(
-            "massif command deny 198.51.100.7 --for 1h --reason \"brute force\"",
+            "massif command allow 203.0.113.20 --for 30d --reason \"our customer\"",
             "massif command ls",
             "massif command undo 5f0c2a91");
     }

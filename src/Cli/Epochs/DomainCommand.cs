@@ -19,7 +19,7 @@ internal static class DomainCommand
             "Show and change the membership of a running domain. Each change is signed with your key, agreed on by the cores, and " +
             "starts a new epoch. The other nodes pick it up automatically.")
         {
-            Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
+            Show(), Diff(), Apply(), Add(), Remove(), Replace(), Rotate(), Recover(),
             DomainAuthorityCommand.Create(),
             DomainUpgradeCommand.Create(Help.YesOption()), DomainDrainCommand.Create(Help.YesOption()), DomainInviteCommand.Create(),
             DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Help.YesOption()),
@@ -313,7 +313,7 @@ internal static class DomainCommand
         }
 
         if (wanted.Epoch == session.Domain.Epoch && wanted.Archive != session.Domain.Archive)
-            throw Failure.Invalid($"{file}: the section archive differs from the domain's. Only \"massif archive set\" changes it.");
+            throw Failure.Invalid($"{file}: the section archive differs from the domain's. Use massif retention set or archive set.");
         if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
         throw Failure.Invalid(string.Create(
             CultureInfo.InvariantCulture,

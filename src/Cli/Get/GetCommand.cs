@@ -8,15 +8,7 @@ namespace Massif.Cli;
 internal static class GetCommand
 {
     /// <summary>Makes the command.</summary>
-    /// <param name="sources">The subcommand that lists an edge's sources; null in the agent's program.</param>
-    public static Command Create(Command? sources)
-    {
-        var command = new Command("get", sources is null ? "Test parsers." : "Test parsers and list an edge's log sources.");
-        command.Add(TestCommand());
-        command.Add(ParsersCommand());
-        if (sources is not null) command.Add(sources);
-        return command;
-    }
+    public static Command Create() => new("get", "Test parsers.") { TestCommand(), ParsersCommand() };
 
     private static Command TestCommand()
     {

@@ -12,6 +12,11 @@ internal sealed partial class MarkdownReference(TextWriter output)
     private const string TenantLabel = "--tenant NAME";
     private const string TimeoutLabel = "--timeout N";
 
+    // A shorter description is repeated, because a link to it would save nothing.
+    private const int ShortestShared = 30;
+
+    private readonly Dictionary<(string Label, string Text), CommandPage> _firstUses = [];
+
     /// <summary>Prints the reference for all commands.</summary>
     public void Write(CommandPage root)
     {
@@ -74,26 +79,40 @@ internal sealed partial class MarkdownReference(TextWriter output)
         ];
         var others = string.Join(' ', parts.OfType<string>().DefaultIfEmpty(DomainOption).Select(part => $"[{part}]"));
         Block(["```text", .. page.Synopsis.Select(line => line.Replace("[OPTIONS]", others, StringComparison.Ordinal)), "```"]);
-        Table("Argument", page.Arguments.Select(argument => ($"`{argument.Label}`", argument.Text)));
-        Table("Option", options.Select(option => ($"`{option.Label}`", option.Text)));
+        SharedTable(page, "Parameter", "", page.Arguments.Concat(options).Select(one => ($"`{one.Label}`", one.Text)));
         Table("Environment variable", page.Variables.Select(variable => ($"`{variable.Label}`", variable.Text)));
-        Table("Exit status", page.ExitStatus.Except(commonStatus));
-        var examples = page.Examples.SelectMany(example =>
+        SharedTable(page, "Exit status", "Exit status ", page.ExitStatus.Except(commonStatus));
+
+        // The synopsis or a subcommand shows these.
+        var repeated = page.IsRoot ? [] : page.Tree.Skip(1).SelectMany(below => below.Examples).Append((Line: page.Path, Remark: ""));
+        var examples = page.Examples.Except(repeated).SelectMany(example =>
             TextWrap.Command(example.Line, Width).Prepend($"# {example.Remark}").Skip(example.Remark.Length > 0 ? 0 : 1)).ToList();
         if (examples.Count > 0) Block(["```sh", .. examples, "```"]);
         foreach (var (title, pages) in page.Groups)
         {
             if (groupHeading is null)
             {
-                Block([.. pages.Select(child => $"- {LinkTo(child)}")]); // Their descriptions follow directly.
+                Block([.. pages.Select(child => $"- {LinkTo(child, child.Name)}")]); // Their descriptions follow directly.
                 continue;
             }
 
             Block([$"{groupHeading} {title}"]);
-            Table("Command", pages.Select(child => (LinkTo(child), child.Summary)));
+            Table("Command", pages.Select(child => (LinkTo(child, child.Name), child.Summary)));
         }
+    }
 
-        static string LinkTo(CommandPage child) => $"[`{child.Name}`](#{child.Path.Replace(' ', '-')})";
+    private static string LinkTo(CommandPage page, string text) => $"[`{text}`](#{page.Path.Replace(' ', '-')})";
+
+    /// <summary>Prints a table, and links to an earlier command for the rows that it has too.</summary>
+    private void SharedTable(CommandPage page, string heading, string prefix, IEnumerable<(string Label, string Text)> entries)
+    {
+        var rows = entries.ToLookup(row => row.Text.Length < ShortestShared || _firstUses.TryAdd(row, page) ? page : _firstUses[row]);
+        Table(heading, rows[page]);
+        foreach (var same in rows.Where(same => same.Key != page))
+        {
+            var link = LinkTo(same.Key, same.Key.Path.Split(' ', 2)[^1]);
+            Block([$"{prefix}{string.Join(", ", same.Select(row => row.Label))}: see {link}."]);
+        }
     }
 
     private void Table(string heading, IEnumerable<(string Label, string Text)> entries)

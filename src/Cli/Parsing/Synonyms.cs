@@ -20,8 +20,7 @@ internal static class Synonyms
         ("massif", ["block" or "blocks", "ls" or "list", .. var rest]) => ["blocks", .. rest],
         ("massif", ["source" or "sources", "ls" or "list", .. var rest]) => ["sources", .. rest],
         ("massif", ["parser" or "parsers", "ls" or "list", .. var rest]) => ["get", "parsers", .. rest],
-        ("massif", ["sources", "-c" or "--config" or "--address", ..] or ["parsers"] or ["parsers", ['-', ..], ..]) =>
-            ["get", .. words],
+        ("massif", ["parsers"] or ["parsers", ['-', ..], ..]) => ["get", .. words],
         ("massif user", ["add", .. var rest]) => ["set", .. rest],
         _ => words,
     };

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Domain;
@@ -18,17 +19,30 @@ internal static class SourceListCommand
             DefaultValueFactory = _ => "name",
         };
         sort.AcceptOnlyFromAmong([.. SourceListing.Orders.Keys]);
+        var edge = new RunningEdge();
         var command = new Command(
             "sources",
             "List the log sources of all edges, or add one. The list comes from the stored events, so --since makes it faster. " +
-            "Generic events are those of no known program, and unparsed ones have only the fields of their header. " +
-            "For rates and samples of unparsed lines, run \"massif get sources\" at an edge.")
+            "Generic events are those of no known program, and unparsed ones have only the fields of their header.\n\n" +
+            "With --config or --address, it asks one running edge instead. That shows each source's detected type, the confidence " +
+            "of the detection, the share of unparsed lines, the event rate, and whether it has been silent for unusually long. " +
+            "With --config and read access to the edge's data directory, it also shows samples of the unparsed lines.")
         {
-            SourceAddCommand.Create(), json, sort, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
+            SourceAddCommand.Create(), json, sort, edge.File, edge.Address, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
         };
-        TimeRange.AddTo(command, "events")
-            .SetAction((parse, cancel) => RunAsync(parse, parse.GetValue(json), parse.GetRequiredValue(sort), cancel));
-        return command.WithExamples("massif sources", "massif sources --since 1d --sort bytes", "massif sources --since 1h --json");
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(edge.File) is null && result.GetResult(edge.Address) is null) return;
+            edge.Check(result);
+            var given = result.Children.OfType<OptionResult>().Where(one => !one.Implicit).Select(one => one.Option);
+            if (given.Except([json, edge.File, edge.Address]).FirstOrDefault() is { } other)
+                result.AddError($"{other.Name} is for the stored events, -c and --address for a running edge.");
+        });
+        TimeRange.AddTo(command, "events").SetAction((parse, cancel) => edge.IsNamed(parse)
+            ? EdgeSourceList.RunAsync(parse, edge, parse.GetValue(json), cancel)
+            : RunAsync(parse, parse.GetValue(json), parse.GetRequiredValue(sort), cancel));
+        return command.WithExamples(
+            "massif sources", "massif sources --since 1d --sort bytes", "massif sources -c /etc/massif/nodes/edge1/node.yaml");
     }
 
     private static async Task<int> RunAsync(ParseResult parse, bool json, string order, CancellationToken cancel)

@@ -17,11 +17,10 @@ internal static class PeopleCommand
         var command = new Command(
             "user",
             "Manage the users and roles of team consoles. The cores store the list and check it for every decision that a console " +
-            "signs. Authentication is configured in each console. \"massif people\" is an alias of this command.")
+            "signs. Authentication is configured in each console.")
         {
             List(), Set(), Remove(), GroupCommand.Create(),
         };
-        command.Aliases.Add("people");
         return command.WithExamples("massif user ls", "massif user set alice administrator", "massif user rm bob");
     }
 

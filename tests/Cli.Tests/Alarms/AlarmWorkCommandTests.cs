@@ -133,7 +133,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         await ExpectAsync(2, "user.name is not in the key", "alarm", "except", first, "--for", "1d", "--reason", "x", "--key", "user.name");
         await ExpectAsync(2, "text: has 1001 characters", "alarm", "comment", first, "--text", new string('x', 1_001));
         await ExpectAsync(2, "\"Bob!\" is not a valid user name", "alarm", "assign", first, "--to", "Bob!");
-        Assert.Equal(0, (await DoAsync("people", "set", "ann", "analyst")).Code);
+        Assert.Equal(0, (await DoAsync("user", "set", "ann", "analyst")).Code);
         await ExpectAsync(1, "\"bob\" has no role in this domain", "alarm", "assign", first, "--to", "bob");
         Assert.Equal(0, (await DoAsync("alarm", "assign", first, "--to", "ann")).Code);
         Assert.Equal("assigned to ann", Assert.Single(Replicas[0].Order!.Triage.Find(first)!.Notes).Did);

@@ -29,13 +29,11 @@ public sealed class BlockEnforcementTests : IAsyncLifetime
     [Fact]
     public async Task A_block_is_ok_only_while_a_connected_edge_confirms_that_it_is_enforced()
     {
-        var deny = RunAsync("deny", Address, "--yes");
+        var deny = RunAsync("block", Address);
         await Wait.UntilAsync(() => _order.CommandsAfter(0).Commands.Length > 0);
         Report("active", EnforcementDetail.Listed);
-        Assert.EndsWith(
-            $"deny {Address}: active, not enforced\n  edge1: not enforced: {EnforcementDetail.Listed}\n",
-            await deny,
-            StringComparison.Ordinal);
+        Assert.Matches(
+            $"deny {Address}: active, not enforced\n  until .*\n  edge1: not enforced: {EnforcementDetail.Listed}\n$", await deny);
         await ExpectAsync("not_enforced", "warning");
 
         Report("active", EnforcementDetail.Of(null, "bouncer 'fw' at 192.0.2.1"));
@@ -55,7 +53,7 @@ public sealed class BlockEnforcementTests : IAsyncLifetime
 
     private async Task ExpectAsync(string enforcement, string result)
     {
-        var listed = JsonElement.Parse(await RunAsync("ls", "--json"));
+        var listed = JsonElement.Parse(await RunAsync("command", "ls", "--json"));
         Assert.All(
             [listed, listed.GetProperty("edges")[0]],
             one => Assert.Equal(("active", enforcement), (Text(one, "state"), Text(one, "enforcement"))));
@@ -70,7 +68,7 @@ public sealed class BlockEnforcementTests : IAsyncLifetime
 
     private async Task<string> RunAsync(params string[] arguments)
     {
-        var (code, output, error) = await InProcess.RunAsync(["command", .. arguments, "--domain", _cores.Home]);
+        var (code, output, error) = await InProcess.RunAsync([.. arguments, "--domain", _cores.Home]);
         Assert.True(code == 0, output + error);
         return output;
     }

@@ -27,8 +27,8 @@ public sealed class CompletionTableTests
 
     [Fact]
     public void An_alias_is_completed_like_its_command() => Assert.Equal(
-        Table.Commands.Single(command => command.Path == "massif user set").Options,
-        Table.Commands.Single(command => command.Path == "massif people set").Options);
+        Table.Commands.Single(command => command.Path == "massif scan ls").Options,
+        Table.Commands.Single(command => command.Path == "massif scan list").Options);
 
     [Fact]
     public void Every_command_offers_help_once() =>

@@ -52,7 +52,7 @@ public sealed partial class DomainTests
             () => Task.FromResult(!sent.Except(Written()).Any()), () => $"Not delivered: {string.Join(' ', sent.Except(Written()))}");
         await WaitForSearchAsync(domain, sent.Length);
         await WaitForContentsAsync(domain, release, "contents.tsv");
-        await RecordedDomain.SucceedAsync("people", "set", "carol", "analyst", "--domain", "dom");
+        await RecordedDomain.SucceedAsync("user", "set", "carol", "analyst", "--domain", "dom");
         await SignInAsync(domain);
         Assert.Equal(sent.Order(StringComparer.Ordinal), Written().Order(StringComparer.Ordinal));
 
@@ -122,7 +122,7 @@ public sealed partial class DomainTests
         foreach (var row in Corpus.Lines(release, "cli.tsv").Select(line => line.Split('\t')))
         {
             var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]));
-            var (code, output, error) = await RecordedDomain.RunAsync(ArgumentsOf(row[2]));
+            var (code, output, error) = await RecordedDomain.RunAsync(ArgumentsOf(Removals.Replace(row[2])));
             if ($"{code}" != row[1]) differences.Add($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
             else differences.AddRange(JsonFields.Missing(released, output).Select(field => $"massif {row[2]}: missing {field}"));
         }

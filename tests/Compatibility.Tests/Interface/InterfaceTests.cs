@@ -4,7 +4,7 @@ using Massif.Telemetry;
 
 namespace Massif.Compatibility.Tests.Interface;
 
-/// <summary>Nothing that a release offered to scripts, configuration files and dashboards is removed or renamed without an alias.</summary>
+/// <summary>Apart from <see cref="Removals"/>, all that a release offered to scripts, configuration files and dashboards remains.</summary>
 [Trait(TestLoad.Name, TestLoad.Cpu)]
 public sealed class InterfaceTests
 {
@@ -15,7 +15,28 @@ public sealed class InterfaceTests
     public void Every_command_and_option_exists(string release)
     {
         var root = CommandLine.Create();
-        AssertNone(Corpus.Lines(release, "commands.txt").Where(line => !Exists(root, line.Split(' ').AsSpan(1))));
+        var lines = Corpus.Lines(release, "commands.txt").Select(line => line.Split(' ', 2).ElementAtOrDefault(1)).OfType<string>();
+        AssertNone(lines.Where(line => !Exists(root, Removals.Replace(line).Split(' '))));
+    }
+
+    [Fact]
+    public void The_changelog_lists_the_removals_with_their_replacements()
+    {
+        var lines = File.ReadAllLines(Path.Combine(Checkout.Root, "CHANGELOG.md"));
+        var rows = lines.SkipWhile(line => line != "**Removed commands**").SkipWhile(line => line is not ['|', ' ', '`', ..])
+            .TakeWhile(line => line.StartsWith('|')).Select(line => line.Split('`'));
+        Assert.Equal(Removals.All.Select(one => ($"massif {one.Old}", $"massif {one.New}")), rows.Select(row => (row[1], row[3])));
+    }
+
+    [Fact]
+    public async Task A_removed_command_fails_as_unknown()
+    {
+        foreach (var (old, _) in Removals.All)
+        {
+            using var error = new StringWriter();
+            Assert.Equal(2, await CommandLine.RunAsync(old.Split(' '), TextWriter.Null, error));
+            Assert.Matches($"^Unrecognized (command or argument|option) '{old.Split(' ')[^1]}'", error.ToString());
+        }
     }
 
     [Theory]

@@ -26,7 +26,7 @@ public sealed class PeopleTests : IAsyncLifetime
     public async Task A_console_decides_what_its_people_may_until_it_is_removed()
     {
         await RunAsync("domain", "add", "console", "console1", "--yes");
-        Assert.Contains("bob is a viewer.", await RunAsync("people", "set", "bob", "viewer"), StringComparison.Ordinal);
+        Assert.Contains("bob is a viewer.", await RunAsync("user", "set", "bob", "viewer"), StringComparison.Ordinal);
         using var certificate = X509Certificate2.CreateFromPemFile(Path.Combine(Home, "cert.pem"), Path.Combine(Home, "key.pem"));
         using var client = new VotingClient(It.ClientOf(certificate));
 
@@ -56,7 +56,7 @@ public sealed class PeopleTests : IAsyncLifetime
         using var certificate = X509Certificate2.CreateFromPemFile(Path.Combine(bob, "cert.pem"), Path.Combine(bob, "key.pem"));
 
         await RunAsync("command", "policy", "--second-person", "network");
-        var proposed = await RunAsync("command", "deny", "203.0.113.0/28", "--yes");
+        var proposed = await RunAsync("block", "203.0.113.0/28", "--yes");
         Assert.Contains("deny 203.0.113.0/28: proposed", proposed, StringComparison.Ordinal);
         var id = proposed.Split(' ')[0];
         var (code, _, error) = await InProcess.RunAsync("command", "approve", id, "--domain", It.Home);

@@ -29,7 +29,7 @@ public sealed class ShellToolTests : IDisposable
         ("domain add channel c --class=ur", "domain add channel c --class=urgent"),
         ("alarm ls --severity high cri", "alarm ls --severity high critical"),
         ("user set alice vie", "user set alice viewer"),
-        ("people set alice vie", "people set alice viewer"),
+        ("user set alice vie", "user set alice viewer"),
         ("rules add sig", "rules add sigma"),
         ("core -c one", "core -c one.yaml"),
         ("check-config a.yaml one", "check-config a.yaml one.yaml"),

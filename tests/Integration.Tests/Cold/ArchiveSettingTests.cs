@@ -19,7 +19,8 @@ public sealed class ArchiveSettingTests
         await it.StartAllHereAsync();
         var (store, first, second) = ($"file://{it.At("store")}", WriteKey(it, 'a'), WriteKey(it, 'b'));
         await rig.FailsAsync("did not confirm access", "archive", "set", "--cold", $"file://{first}/x", "--cold-key", first, "--yes");
-        await ChangeAsync(rig, "archive", "set", "--days", "400", "--cold", store, "--cold-key", first);
+        await ChangeAsync(rig, "retention", "set", "400");
+        await ChangeAsync(rig, "archive", "set", "--cold", store, "--cold-key", first);
         var early = await rig.SendAsync("early", 100);
         await it.RunAsync("archive", "offload");
         await ChangeAsync(rig, "archive", "set", "--cold-key", second);
@@ -86,9 +87,24 @@ public sealed class ArchiveSettingTests
         await it.MetricAsync("core4", all => all.Sum("massif_cold_adopted_objects_total") > 0, "it has adopted nothing");
         Assert.Equal(early, await rig.SearchAsync("early"));
 
-        var shortened = await it.RunAsync("archive", "set", "--days", "7", "--dry-run");
+        var shortened = await it.RunAsync("retention", "set", "7", "--dry-run");
         Assert.Contains("core1, core2: node.yaml still keeps 400 days", shortened, StringComparison.Ordinal);
         Assert.Contains("the archives give up: days from 500 to 7", shortened, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_channel_gets_its_own_retention_and_loses_it_again()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        var it = rig.It;
+        await it.StartAllHereAsync();
+        await ChangeAsync(rig, "retention", "set", "365", "--channel", "events");
+        Assert.Equal(365, it.Description.Archive!.Channels["events"]);
+        await rig.FailsAsync("pass --yes", "retention", "set", "--channel", "events", "--default");
+        var plan = JsonElement.Parse(await it.RunAsync("retention", "set", "--channel", "events", "--default", "--json", "--yes"));
+        Assert.Equal("days of events from 365 to 30", plan.GetProperty("shortened")[0].GetString());
+        it.ReadDescription();
+        Assert.Empty(it.Description.Archive!.Channels);
     }
 
     [Fact]

@@ -133,7 +133,8 @@ public sealed class ColdAdoptionTests
         CopyDirectory(it.Home, it.At("old-home"));
 
         Storage.AtomicFile.Write(it.At("new-key"), new string('b', 64), isPrivate: true);
-        await ChangeAsync(rig, "archive", "set", "--days", "400", "--cold-key", it.At("new-key"));
+        await ChangeAsync(rig, "retention", "set", "400");
+        await ChangeAsync(rig, "archive", "set", "--cold-key", it.At("new-key"));
         foreach (var core in (string[])["core1", "core2", "core3"])
         {
             await it.StopHereAsync(core);

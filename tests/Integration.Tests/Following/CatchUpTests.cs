@@ -83,7 +83,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         await RunAsync("ledger", "prove", alarm, "--out", It.At("old"));
         var (holder, user) = (CopyOf("bank"), CopyOf("operator"));
         await SucceedsAsync("ledger", "keep", It.At("copy"), "--once", "--domain", holder);
-        await RunAsync("command", "deny", "203.0.113.99", "--yes");
+        await RunAsync("block", "203.0.113.99", "--yes");
         await SpoolAndStopAsync();
 
         using var keys = new KeyRing(It);

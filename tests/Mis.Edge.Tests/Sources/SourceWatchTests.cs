@@ -14,7 +14,7 @@ using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Tests.Sources;
 
-/// <summary>What an edge says of its sources: events, metrics and the page behind <c>massif get sources</c>.</summary>
+/// <summary>What an edge says of its sources: events, metrics and the page behind <c>massif sources -c</c>.</summary>
 public sealed class SourceWatchTests
 {
     private const long Second = 1_000_000_000;

@@ -32,7 +32,7 @@ internal sealed class RetentionCheck : StateCheck
         if (archives.Count == 0) yield break;
         var longest = archives.Select(core => core.Keeps!).Aggregate((one, other) => one.AtLeast(other));
         var remedy = domain.Has(Feature.DomainArchive)
-            ? "give the domain the longest with massif archive set, or remove days from each node.yaml"
+            ? "give the domain the longest with massif retention set, or remove days from each node.yaml"
             : $"give each node.yaml the same core.archive, or run: {Features.UpgradeCommand}";
         if (archives.Exists(core => longest.ShorterIn(core.Keeps!).Any()))
         {

@@ -21,7 +21,7 @@ public sealed class AbsentEdgeTests
         // Both commands wait some time for the edge that is away, so the second one begins before the first one has ended.
         var undo = commands.RunAsync("undo", id);
         await commands.BlocksAsync("edge1", blocks => !blocks.Contains(undone));
-        var deny = commands.OrderAsync("deny", added, "--yes");
+        var deny = commands.OrderAsync("block", added, "--yes");
         await commands.BlocksAsync("edge1", blocks => blocks.Contains(added));
         Assert.Equal(1, (await undo).Code);
         Assert.Matches($@"\n{id} +deny +{undone} +lifting ", await commands.ReadAsync("command", "ls"));

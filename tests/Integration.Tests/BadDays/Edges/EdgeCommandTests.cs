@@ -26,7 +26,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
     public async Task Deny_prints_what_scripts_read_and_every_edge_tells_the_block_to_firewalls()
     {
         const string address = "198.51.100.7";
-        string[] deny = ["command", "deny", address, "--for", "10m", "--yes", "--json", "--domain", _domain.Home];
+        string[] deny = ["block", address, "--for", "10m", "--yes", "--json", "--domain", _domain.Home];
         var began = Stopwatch.StartNew();
         var result = await InProcess.RunAsync(deny);
         Assert.True(result.Code == 0, result.Output + result.Error);
@@ -72,7 +72,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
         await Wait.UntilAsync(
             async () =>
             {
-                (code, output, error) = await _commands.RunAsync("deny", address, "--dry-run", "--yes");
+                (code, output, error) = await _commands.RunAsync("block", address, "--dry-run", "--yes");
                 return output.Contains($"{address}: 3 events in the last day\n", StringComparison.Ordinal)
                     && output.Contains("user.name: ann (2), bob (1)\n", StringComparison.Ordinal);
             },
@@ -100,7 +100,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
         var left = await _commands.BlocksAsync("edge1", blocks => blocks.Contains(other));
         Assert.Empty(left.Keys.Intersect([customer, network]));
 
-        var (code, output, _) = await _commands.RunAsync("deny", customer, "--yes");
+        var (code, output, _) = await _commands.RunAsync("block", customer, "--yes");
         Assert.Equal(1, code);
         Assert.Contains($"massif command undo {allow}", output, StringComparison.Ordinal);
 
@@ -147,7 +147,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
     public async Task Each_edge_answers_a_question_with_its_own_blocks()
     {
         const string address = "198.51.100.5"; // An answer has room for the lowest addresses only.
-        await _commands.UntilAsync(await _commands.OrderAsync("deny", address, "--edge", "edge2", "--yes"), CommandStage.Active);
+        await _commands.UntilAsync(await _commands.OrderAsync("block", address, "--edge", "edge2", "--yes"), CommandStage.Active);
         var answers = (await _commands.UntilAsync(await _commands.OrderAsync("query", "blocks"), CommandStage.Answered)).Edges;
         Assert.Equal(
             [("edge1", false), ("edge2", true)],
@@ -188,7 +188,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
         const string beside = "198.51.100.71";
         foreach (var option in new[] { "--dry-run", "--yes" })
         {
-            var (code, output, error) = await _commands.RunAsync("deny", beside, target, option);
+            var (code, output, error) = await _commands.RunAsync("block", beside, target, option);
             Assert.Equal((expected, ""), (code, output));
             Assert.Contains(why, error, StringComparison.Ordinal);
         }
@@ -199,7 +199,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
     [Fact]
     public async Task Nobody_blocks_the_address_from_which_they_are_logged_in()
     {
-        string[] deny = ["command", "deny", "198.51.100.88/29", "--yes", "--domain", _domain.Home];
+        string[] deny = ["block", "198.51.100.88/29", "--yes", "--domain", _domain.Home];
         var result = await Shell.RunAsync("env", ["SSH_CONNECTION=198.51.100.90 40000 192.0.2.1 22", .. SelfCommand.Line, .. deny]);
         Assert.Equal(1, result.Code);
         Assert.Contains("could lock you out: 198.51.100.90 is your SSH client address", result.Error, StringComparison.Ordinal);
@@ -214,7 +214,7 @@ public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
             $"::ffff:{address}", address, $"{address}/32", $"::ffff:{address}/128", $"0:0:0:0:0:ffff:{address}", "::ffff:c633:6450",
             "::FFFF:C633:6450", "0::ffff:c633:6450/128", "0000:0000:0000:0000:0000:ffff:c633:6450",
         ];
-        var id = await _commands.OrderAsync(["deny", .. spellings, "--yes"]);
+        var id = await _commands.OrderAsync(["block", .. spellings, "--yes"]);
         Assert.Equal(address, (await _commands.UntilAsync(id, CommandStage.Active)).Target);
         Assert.Contains(address, (await _commands.BlocksAsync("edge1", _ => true)).Keys);
     }

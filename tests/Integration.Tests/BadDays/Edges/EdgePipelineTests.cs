@@ -101,7 +101,7 @@ public sealed class EdgePipelineTests
 
     private static async Task SourcesShowAsync(LiveDomain domain, int events, int dropped)
     {
-        string[] command = ["get", "sources", "-c", domain.NodeFile("edge1")];
+        string[] command = ["sources", "-c", domain.NodeFile("edge1")];
         var source = JsonSerializer.Deserialize<JsonElement>((await InProcess.RunAsync([.. command, "--json"])).Output);
         Assert.Equal(
             (domain.At("shop.log"), events, dropped),

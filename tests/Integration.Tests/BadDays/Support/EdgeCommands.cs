@@ -13,9 +13,9 @@ internal sealed class EdgeCommands(LiveDomain domain)
 
     public static string[] Edges { get; } = ["edge1", "edge2"];
 
-    /// <summary>Runs <c>massif command</c>.</summary>
+    /// <summary>Runs <c>massif block</c>, or a subcommand of <c>massif command</c>.</summary>
     public Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments) =>
-        InProcess.RunAsync(["command", .. arguments, "--domain", domain.Home]);
+        InProcess.RunAsync([.. arguments[0] == "block" ? arguments : ["command", .. arguments], "--domain", domain.Home]);
 
     /// <summary>Runs a command that only reads. It is repeated while the cores are too busy to answer.</summary>
     public async Task<string> ReadAsync(params string[] arguments)
@@ -47,7 +47,7 @@ internal sealed class EdgeCommands(LiveDomain domain)
     /// <summary>Blocks an address, waits until it is in force at all edges, and returns the id.</summary>
     public async Task<string> DenyAsync(string address)
     {
-        var id = await OrderAsync("deny", address, "--yes");
+        var id = await OrderAsync("block", address, "--yes");
         await UntilAsync(id, CommandStage.Active);
         return id;
     }

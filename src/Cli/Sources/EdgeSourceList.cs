@@ -7,38 +7,20 @@ using Spectre.Console;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif get sources</c>: who sends events to a running edge.</summary>
-internal static class SourcesCommand
+/// <summary><c>massif sources</c> with <c>-c</c> or <c>--address</c>: who sends events to a running edge.</summary>
+internal static class EdgeSourceList
 {
     private const int SampledSourcesMax = 10;
 
-    /// <summary>Makes the command.</summary>
-    public static Command Create()
+    /// <summary>Asks the edge, prints its sources, and returns the exit code.</summary>
+    public static async Task<int> RunAsync(ParseResult parse, RunningEdge edge, bool isJson, CancellationToken cancel)
     {
-        var edge = new RunningEdge();
-        var json = new Option<bool>("--json") { Description = "Print one JSON object per line." };
-        var command = new Command(
-            "sources",
-            "List the sources that send events to a running edge. Shows each source's detected type, the confidence of the detection, " +
-            "the share of its lines that no parser understood, its event rate, and whether it has been silent for unusually long. " +
-            "With -c and read access to the edge's data directory, it also shows samples of the unparsed lines.\n\n" +
-            "Exit status:\n0: Success.\n1: The edge did not respond.\n2: Invalid arguments.")
-        {
-            edge.File, edge.Address, json,
-        };
-        command.Validators.Add(edge.Check);
-        command.SetAction(async (parse, cancel) =>
-        {
-            var path = SamplePath(parse.GetValue(edge.File)) ?? SourcePage.Path;
-            var (code, page) = await edge.AskAsync(parse, path, json => SourcePage.Parse(json), cancel);
-            if (page is null) return code;
-            if (parse.GetValue(json)) PrintJson(parse, page);
-            else Print(parse, page);
-            return ExitCodes.Ok;
-        });
-        return command.WithExamples(
-            "massif get sources -c /etc/massif/nodes/edge1/node.yaml",
-            "massif get sources --address 127.0.0.1:7600 --json");
+        var path = SamplePath(parse.GetValue(edge.File)) ?? SourcePage.Path;
+        var (code, page) = await edge.AskAsync(parse, path, json => SourcePage.Parse(json), cancel);
+        if (page is null) return code;
+        if (isJson) PrintJson(parse, page);
+        else Print(parse, page);
+        return ExitCodes.Ok;
     }
 
     // Errors in the file are reported when the edge is queried.
