@@ -99,7 +99,8 @@ public static class DomainText
     private static void AddOperators(Lines text, DomainDescription domain)
     {
         text.Add($"");
-        text.Add($"# Whose signatures count. admin: everything; analyst: rules; console: what its people may (massif people).");
+        var users = domain.Has(Feature.Accounts) ? "user" : "people"; // Cores of 0.4.0 sign the hash of this text for a backup.
+        text.Add($"# Whose signatures count. admin: everything; analyst: rules; console: what its people may (massif {users}).");
         text.Add($"operators:");
         foreach (var one in domain.Operators) AddOperator(text, one, "");
     }
