@@ -9,7 +9,7 @@ namespace Massif.WebConsole.Tests;
 /// <summary>
 /// A console with many alarms while 5,000 events arrive per second. The output has the times of the interactions. MASSIF_CONSOLE_ALARMS
 /// sets the number of alarms, and MASSIF_CONSOLE_ROUNDS how often each interaction is measured; with MASSIF_CONSOLE_ADDRESS it measures a
-/// console that runs already (docs/internals/tuning.md). The tiers of CI use smaller numbers.
+/// console that runs already (benchmarks/README.md). The tiers of CI use smaller numbers.
 /// </summary>
 public sealed class ManyAlarmsTests(ITestOutputHelper output)
 {
