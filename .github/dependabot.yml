@@ -16,6 +16,8 @@ updates:
         update-types: [version-update:semver-major]
       - dependency-name: Microsoft.Extensions.*
         update-types: [version-update:semver-major]
+      # It decides what signed texts mean in replay.
+      - dependency-name: YamlDotNet
 
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]

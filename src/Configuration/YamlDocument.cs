@@ -59,7 +59,7 @@ public static class YamlDocument
 
     /// <summary>Reads a text whose root must be a map; <paramref name="file"/> is its name in messages.</summary>
     public static YamlMap? Parse(string file, string text, ConfigErrors errors) =>
-        new SimpleYaml(file, text, errors).Read() ?? Read(file, text, errors, static reading => reading.Root());
+        Read(file, text, errors, static reading => reading.Root());
 
     /// <summary>Reads a text with any number of documents, each of which must be a map; empty if there is a mistake.</summary>
     public static IReadOnlyList<YamlMap> ParseAll(string file, string text, ConfigErrors errors) =>
