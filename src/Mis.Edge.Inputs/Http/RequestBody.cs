@@ -51,7 +51,7 @@ internal static class RequestBody
         try
         {
             if (IsSnappy(encoding))
-                return UnpackSnappy((whole ?? await ReadAsync(source.AsStream(leaveOpen: true), memory, rate)).Span, memory);
+                return UnpackSnappy(whole ?? await ReadAsync(source.AsStream(leaveOpen: true), memory, rate), memory);
             // These decompressors need 8 MiB, which a sender gets only after it has sent its whole body or much of it.
             if (rate is not null && encoding.ToUpperInvariant() is "LZ4" or "ZSTD")
             {
@@ -105,18 +105,18 @@ internal static class RequestBody
         }
     }
 
-    private static byte[] UnpackSnappy(ReadOnlySpan<byte> block, BodyMemory.Share memory)
+    private static ReadOnlyMemory<byte> UnpackSnappy(ReadOnlyMemory<byte> block, BodyMemory.Share memory)
     {
         // Senders use "snappy" for both formats. No valid block starts with the stream identifier.
-        var isFramed = block.StartsWith(SnappyFrames.Identifier);
-        var length = isFramed ? SnappyFrames.LengthOf(block) : SnappyBlock.TakeLength(ref block);
+        var isFramed = block.Span.StartsWith(SnappyFrames.Identifier);
+        var length = isFramed ? SnappyFrames.LengthOf(block) : SnappyBlock.LengthOf(block.Span);
         if (length > memory.RequestBytesMax) throw new RefusedRequestException(Refusal.TooLarge(memory.RequestBytesMax));
         if (length > (long)SnappyRatioMax * block.Length) throw new InvalidDataException("The Snappy block is truncated or invalid.");
         memory.Take((int)length);
-        var body = new byte[length];
+        var body = new ArrayBufferWriter<byte>(Math.Max(1, (int)length));
         if (isFramed) SnappyFrames.Decompress(block, body);
         else SnappyBlock.Unpack(block, body);
-        return body;
+        return body.WrittenMemory;
     }
 
     private static Stream Unpack(PipeReader source, string encoding, BodyMemory.Share memory, out PackedBody? packed)

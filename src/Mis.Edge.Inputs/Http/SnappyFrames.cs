@@ -1,10 +1,14 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Numerics;
 
 namespace Massif.Mis.Edge.Inputs.Http;
 
 /// <summary>Decompresses the framing format of Snappy, which the OpenTelemetry Collector can send.</summary>
-/// <remarks>Source: Google, "Snappy framing format description".</remarks>
+/// <remarks>
+/// Source: Google, "Snappy framing format description". Snappier's stream would accept a truncated body, and allocate any length that a
+/// chunk declares.
+/// </remarks>
 internal static class SnappyFrames
 {
     private const byte Compressed = 0x00;
@@ -19,41 +23,41 @@ internal static class SnappyFrames
 
     /// <summary>Returns the decompressed length that the chunks declare.</summary>
     /// <exception cref="InvalidDataException">A chunk is truncated or invalid.</exception>
-    public static long LengthOf(ReadOnlySpan<byte> stream)
+    public static long LengthOf(ReadOnlyMemory<byte> stream)
     {
         var length = 0L;
         while (TryTakeChunk(ref stream, out var isCompressed, out _, out var data))
-            length += isCompressed ? SnappyBlock.TakeLength(ref data) : data.Length;
+            length += isCompressed ? SnappyBlock.LengthOf(data.Span) : data.Length;
         return length;
     }
 
-    /// <summary>Decompresses a stream into a target of the length that <see cref="LengthOf"/> returned.</summary>
+    /// <summary>Decompresses a stream into a target with room for the length that <see cref="LengthOf"/> returned.</summary>
     /// <exception cref="InvalidDataException">A chunk is invalid or has the wrong checksum.</exception>
-    public static void Decompress(ReadOnlySpan<byte> stream, Span<byte> target)
+    public static void Decompress(ReadOnlyMemory<byte> stream, ArrayBufferWriter<byte> target)
     {
         while (TryTakeChunk(ref stream, out var isCompressed, out var checksum, out var data))
         {
-            var part = target[..(isCompressed ? (int)SnappyBlock.TakeLength(ref data) : data.Length)];
-            if (isCompressed) SnappyBlock.Unpack(data, part);
-            else data.CopyTo(part);
-            if (ChecksumOf(part) != checksum) throw new InvalidDataException("A Snappy chunk has the wrong checksum.");
-            target = target[part.Length..];
+            var start = target.WrittenCount;
+            if (isCompressed) SnappyBlock.Unpack(data, target);
+            else if (!data.IsEmpty) target.Write(data.Span); // Even an empty write would enlarge a full target.
+            if (ChecksumOf(target.WrittenSpan[start..]) != checksum)
+                throw new InvalidDataException("A Snappy chunk has the wrong checksum.");
         }
     }
 
     private static bool TryTakeChunk(
-        scoped ref ReadOnlySpan<byte> stream, out bool isCompressed, out uint checksum, out ReadOnlySpan<byte> data)
+        ref ReadOnlyMemory<byte> stream, out bool isCompressed, out uint checksum, out ReadOnlyMemory<byte> data)
     {
         while (!stream.IsEmpty)
         {
             if (stream.Length < HeaderBytes) throw Invalid();
-            var (type, length) = (stream[0], (int)(BinaryPrimitives.ReadUInt32LittleEndian(stream) >> 8));
+            var (type, length) = (stream.Span[0], (int)(BinaryPrimitives.ReadUInt32LittleEndian(stream.Span) >> 8));
             if (length > stream.Length - HeaderBytes) throw Invalid();
             var chunk = stream.Slice(HeaderBytes, length);
             stream = stream[(HeaderBytes + length)..];
             if (type >= FirstSkippable) continue;
             if (type is not (Compressed or Uncompressed) || length < ChecksumBytes) throw Invalid();
-            (isCompressed, checksum) = (type == Compressed, BinaryPrimitives.ReadUInt32LittleEndian(chunk));
+            (isCompressed, checksum) = (type == Compressed, BinaryPrimitives.ReadUInt32LittleEndian(chunk.Span));
             data = chunk[ChecksumBytes..];
             return true;
         }

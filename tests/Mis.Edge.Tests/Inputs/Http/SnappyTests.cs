@@ -1,6 +1,8 @@
+using System.IO.Compression;
 using System.Net;
 using Massif.Mis.Edge.Inputs.Http;
 using Microsoft.AspNetCore.Http;
+using Snappier;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Http;
 
@@ -38,6 +40,40 @@ public sealed class SnappyTests
         Assert.InRange(_memory.Used, 0, 64 << 10);
         await Assert.ThrowsAsync<RefusedRequestException>(() => UnpackAsync([0x80, 0x80, 0x40, .. new byte[50_000]], share));
         Assert.InRange(_memory.Used, 1 << 20, 2 << 20);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("80")]
+    [InlineData("ffffffff7f")]
+    [InlineData("ff060000734e61507059" + "0004000000000000")] // A chunk without a block.
+    public async Task A_damaged_body_is_refused(string body) =>
+        await Assert.ThrowsAsync<RefusedRequestException>(() => UnpackAsync(Convert.FromHexString(body)));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_changed_body_is_refused_or_has_its_declared_length(bool isFramed)
+    {
+        byte[] text = [.. Literal, .. Literal, .. new byte[100], .. Literal[..20]];
+        using var framed = new MemoryStream();
+        using (var stream = new SnappyStream(framed, CompressionMode.Compress)) stream.Write(text);
+        var (packed, random) = (isFramed ? framed.ToArray() : Snappy.CompressToArray(text), new Random(1));
+        Assert.Equal(text, await UnpackAsync(packed));
+        for (var round = 0; round < 2_000; round++)
+        {
+            var changed = packed[..^random.Next(3)];
+            changed[random.Next(2) == 0 ? random.Next(20) : changed.Length - 1 - random.Next(20)] = (byte)random.Next(256);
+            try
+            {
+                var body = await UnpackAsync(changed);
+                Assert.Equal(isFramed ? SnappyFrames.LengthOf(changed) : SnappyBlock.LengthOf(changed), body.Length);
+            }
+            catch (RefusedRequestException)
+            {
+                // Any other exception fails the test.
+            }
+        }
     }
 
     private static async Task<byte[]> UnpackAsync(byte[] block, BodyMemory.Share share)
