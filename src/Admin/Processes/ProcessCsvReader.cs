@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Massif.Admin;
 
@@ -9,7 +6,6 @@ namespace Massif.Admin;
 internal sealed class ProcessCsvReader(ProcessLog log, ProcessLogOptions options)
 {
     private const int TitleLinesMax = 20, LengthMax = 1 << 20;
-    private static readonly string[] Delimiters = [",", ";", "\t", "|"];
     private readonly ProcessLogTime _times = new(options.Zone, options.TimeFormat);
     private readonly List<(string Instance, ProcessStep Step, long MonthFirst)> _rows = [];
     private bool _canBeDayFirst = true, _canBeMonthFirst = true;
@@ -24,7 +20,7 @@ internal sealed class ProcessCsvReader(ProcessLog log, ProcessLogOptions options
         var (columns, delimiter, headerLine) = FindHeader(text, options);
         if (columns is not { Error: null }) throw new FormatException(columns?.Error ?? "is empty");
         log.Choices.AddRange(columns.Choices);
-        using var csv = Open(text, delimiter);
+        using var csv = Csv.Open(text, delimiter, LengthMax);
         var (line, width) = (headerLine + 1, columns.Found.Where(column => column != columns.Person).Max() + 1);
         try
         {
@@ -55,47 +51,17 @@ internal sealed class ProcessCsvReader(ProcessLog log, ProcessLogOptions options
         return log;
     }
 
-    private static CsvParser Open(TextReader text, string delimiter) => new(text, new CsvConfiguration(CultureInfo.InvariantCulture)
-    {
-        Delimiter = delimiter,
-        BadDataFound = null,
-        IgnoreBlankLines = false,
-        TrimOptions = TrimOptions.Trim,
-        WhiteSpaceChars = [' '],
-        MaxFieldSize = LengthMax,
-    });
-
     /// <summary>Reads up to the header. If there is none, returns the most similar line, for the error message.</summary>
     private static (ProcessLogColumns? Columns, string Delimiter, int Line) FindHeader(TextReader text, ProcessLogOptions options)
     {
         var candidates = new List<ProcessLogColumns>();
-        for (var number = 1; number <= TitleLinesMax; number++)
+        foreach (var row in Csv.FirstRowsOf(text).Take(TitleLinesMax))
         {
-            var line = ReadLine(text);
-            foreach (var delimiter in Delimiters)
-            {
-                using var csv = Open(new StringReader(line), delimiter);
-                if (!csv.Read()) continue;
-                candidates.Add(new(csv.Record!, options));
-                if (candidates[^1].Error is null) return (candidates[^1], delimiter, number);
-            }
+            candidates.Add(new(row.Cells, options));
+            if (candidates[^1].Error is null) return (candidates[^1], row.Delimiter, row.LastLine);
         }
 
         return (candidates.MaxBy(one => (one.Found.Count(), one.Header.Length)), "", 0);
-    }
-
-    private static string ReadLine(TextReader text)
-    {
-        var (line, isQuoted) = (new StringBuilder(), false);
-        while (line.Length < LengthMax / 16 && text.Read() is >= 0 and var next)
-        {
-            if (next == '\r' && text.Peek() == '\n') continue;
-            if (next is '\r' or '\n' && !isQuoted) break;
-            isQuoted ^= next == '"';
-            line.Append((char)next);
-        }
-
-        return line.ToString();
     }
 
     private void AddRow(string[] cells, ProcessLogColumns columns, int line)

@@ -10,7 +10,7 @@ internal static class RatingFile
     private const int EntriesMax = 2_000_000;
 
     private static readonly Regex Header = new(
-        @"(?<![^\r\n])(?!#)(?=[^\r\n]*\bcve(ID)?\b)[^\r\n]*?\b(cveID|epss)""? *(?=[,;\t\r\n])", RegexOptions.IgnoreCase);
+        @"(?<![^\r\n])(?!#)(?=[^\r\n]*\bcve(ID)?\b)[^\r\n]*?\b(cveID|epss)""? *(?=[,;\t|\r\n])", RegexOptions.IgnoreCase);
 
     private static readonly Regex ScoreDate = new(@"score_date:(\d{4}-\d\d-\d\d)"), NameDate = new(@"\d{4}-\d\d-\d\d");
 

@@ -8,7 +8,7 @@ namespace Massif.Admin;
 internal sealed class ScanCsv(string scanner)
 {
     private static readonly Regex Header = new(
-        @"(?<![^\r\n])([^\r\n]*[,;\t])? *""?(Plugin([ _]?ID)?|definition\.id|(?<greenbone>NVT[ _]OID))""? *[,;\t\r\n]",
+        @"(?<![^\r\n])([^\r\n]*[,;\t|])? *""?(Plugin([ _]?ID)?|definition\.id|(?<greenbone>NVT[ _]OID))""? *[,;\t|\r\n]",
         RegexOptions.IgnoreCase);
 
     // The products spell "CVSS v3.0 Base Score" in five ways.

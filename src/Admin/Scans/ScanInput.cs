@@ -1,12 +1,9 @@
 using System.Buffers.Binary;
-using System.Globalization;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Xml;
-using CsvHelper;
-using CsvHelper.Configuration;
 using Massif.Configuration;
 
 namespace Massif.Admin;
@@ -91,12 +88,7 @@ internal sealed class ScanInput
     {
         var (titles, width) = (Head[headerAt..].Split('\r', '\n')[0].Trim(), 0);
         using var stream = Open();
-        using var csv = new CsvParser(new StreamReader(stream), new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = $"{titles.FirstOrDefault(c => c is ',' or ';' or '\t', ',')}",
-            BadDataFound = null,
-            TrimOptions = TrimOptions.Trim,
-        });
+        using var csv = Csv.Open(new StreamReader(stream), Csv.DelimiterOf(titles));
         for (stream.BeginItem(); csv.Read(); stream.BeginItem())
         {
             var (cells, raw) = (csv.Record!, csv.RawRecord);

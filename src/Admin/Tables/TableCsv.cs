@@ -1,21 +1,12 @@
-using System.Globalization;
 using System.Text;
-using System.Text.RegularExpressions;
-using CsvHelper;
-using CsvHelper.Configuration;
 using Massif.Configuration;
 
 namespace Massif.Admin;
 
-/// <summary>A row of a CSV file, with the line on which it begins. Its cells are trimmed, and at least one has a value.</summary>
-internal sealed record CsvRow(int Line, string[] Cells, bool HasOpenQuote);
-
 /// <summary>The rows of a CSV file as spreadsheets save it. It detects the encoding, the delimiter and the header.</summary>
-internal sealed partial class TableCsv
+internal sealed class TableCsv
 {
     private const int TitleRowsMax = 20;
-
-    private static readonly string[] Delimiters = [",", ";", "\t", "|"];
 
     private readonly string _text;
 
@@ -24,28 +15,25 @@ internal sealed partial class TableCsv
     public TableCsv(ReadOnlySpan<byte> content, string key)
     {
         _text = Decode(content);
-        var declared = SeparatorLine().Match(_text);
-        if (declared.Success) _text = _text[declared.Length..];
-        var candidates = (
-            from delimiter in declared.Success ? [declared.Groups[1].Value] : Delimiters
-            from row in RowsOf(delimiter).Take(TitleRowsMax)
-            select (Delimiter: delimiter, Row: row, Width: row.Cells.Count(cell => cell.Length > 0))).ToList();
+        var candidates = Csv.FirstRowsOf(new StringReader(_text)).Take(TitleRowsMax).ToList();
         if (candidates.Count == 0) throw new FormatException("it is empty");
-        var named = candidates.FindAll(one => IndexOf(key, one.Row.Cells) >= 0);
+        var named = candidates.FindAll(row => IndexOf(key, row.Cells) >= 0);
         if (named.Count == 0)
         {
-            var columns = candidates.MaxBy(one => one.Width).Row.Cells.Where(cell => cell.Length > 0).Take(TitleRowsMax);
-            throw new FormatException($"it has no column '{key}'; its columns are {string.Join(", ", columns.Select(Quoted))}");
+            var widest = candidates.MaxBy(WidthOf)!;
+            var columns = string.Join(", ", widest.Cells.Where(cell => cell.Length > 0).Take(TitleRowsMax).Select(Quoted));
+            var remedy = widest.Raw.Mentions(key) ? "; if the delimiter is another, name it in a first line such as sep=;" : "";
+            throw new FormatException($"it has no column '{key}'; its columns are {columns}{remedy}");
         }
 
-        var best = named.MaxBy(one => one.Width);
-        Delimiter = best.Delimiter;
-        Header = best.Row;
+        Header = named.MaxBy(WidthOf)!;
         KeyIndex = IndexOf(key, Header.Cells);
-        TitleRows = candidates.Count(one => one.Delimiter == Delimiter && one.Row.Line < Header.Line);
+        TitleRows = candidates.Count(row => row.Line < Header.Line);
+
+        static int WidthOf(CsvRow row) => row.Cells.Count(cell => cell.Length > 0);
     }
 
-    public string Delimiter { get; }
+    public string Delimiter => Header.Delimiter;
 
     public CsvRow Header { get; }
 
@@ -58,7 +46,8 @@ internal sealed partial class TableCsv
     public bool IsWindows1252 { get; private set; }
 
     /// <summary>Gets the rows below the header, without repetitions of it.</summary>
-    public IEnumerable<CsvRow> Rows => RowsOf(Delimiter).Where(row => row.Line > Header.Line && !row.Cells.SequenceEqual(Header.Cells));
+    public IEnumerable<CsvRow> Rows =>
+        Csv.RowsOf(new StringReader(_text), Delimiter).Where(row => row.Line > Header.Line && !row.Cells.SequenceEqual(Header.Cells));
 
     /// <summary>Returns the start of a cell, for a message.</summary>
     public static string Quoted(string cell) => cell.Length > 60 ? $"'{cell[..60]}...'" : $"'{cell}'";
@@ -66,10 +55,6 @@ internal sealed partial class TableCsv
     private static int IndexOf(string key, string[] cells) => Array.IndexOf(cells, key.Trim()) is >= 0 and var exact
         ? exact
         : Array.FindIndex(cells, cell => cell.Equals(key.Trim(), StringComparison.OrdinalIgnoreCase));
-
-    // The line break stays, so that line numbers are those of the file.
-    [GeneratedRegex("""\A"?sep=([^\r\n])"?[,; \t]*(?=\n)""", RegexOptions.IgnoreCase)]
-    private static partial Regex SeparatorLine();
 
     private string Decode(ReadOnlySpan<byte> content)
     {
@@ -81,26 +66,5 @@ internal sealed partial class TableCsv
         var text = (encoding ?? CodePagesEncodingProvider.Instance.GetEncoding(1252)!).GetString(content);
         if (text.Contains('\0', StringComparison.Ordinal)) throw new FormatException("it has NUL bytes, so it is damaged or not text");
         return text.Replace("\uFEFF", "", StringComparison.Ordinal).Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
-    }
-
-    private IEnumerable<CsvRow> RowsOf(string delimiter)
-    {
-        using var csv = new CsvParser(new StringReader(_text), new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = delimiter,
-            BadDataFound = null,
-            IgnoreBlankLines = false,
-            TrimOptions = TrimOptions.Trim,
-            WhiteSpaceChars = [' '],
-        });
-        for (var line = 1; csv.Read(); line = csv.RawRow + 1)
-        {
-            var cells = Array.ConvertAll(csv.Record ?? [], cell => cell.Trim());
-            // A quote inside a cell without quotes, as in 24" monitor, is only a character.
-            var raw = csv.RawRecord;
-            var hasOpenQuote = raw.AsSpan().Count('"') % 2 == 1
-                && (raw.AsSpan().Trim().Contains('\n') || !cells.Any(cell => cell.Contains('"', StringComparison.Ordinal)));
-            if (cells.Any(cell => cell.Length > 0)) yield return new(line, cells, hasOpenQuote);
-        }
     }
 }

@@ -19,6 +19,9 @@ public sealed class IndicatorFileTests
     [InlineData("Export\n\nnote;Indicator;expires\n\"a;\nb\";192.0.2.1;2031-01-01\n;192.0.2.2;2020-01-01\n;;\n", "192.0.2.1 2031")]
     [InlineData("# id,url,link\n\"1\", \"http://a.example/x\", \"https://feed.example/1\"\n", "a.example/x")]
     [InlineData("type,value,to_ids\nfilename,a.exe,1\nip-dst|port,192.0.2.1|80,1\ndomain,a.example,0\n", "192.0.2.1")]
+    [InlineData("# Export, all\n\n192.0.2.1;a bot, twice\n192.0.2.2;a, b\n", "192.0.2.1 192.0.2.2")]
+    [InlineData("192.0.2.1\ta, b, c\n192.0.2.2\td, e, f\n", "192.0.2.1 192.0.2.2")]
+    [InlineData("ip|tags\n192.0.2.1|a,b,c\n", "192.0.2.1")]
     [InlineData("7,192.0.2.1,=1+1\n8,192.0.2.2,<b>\n", "192.0.2.1 192.0.2.2")]
     [InlineData("""
         {"response": [{"Event": {"Attribute": [{"type": "ip-src", "value": "192.0.2.1", "to_ids": false}], "Object": [

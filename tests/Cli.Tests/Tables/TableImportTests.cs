@@ -13,6 +13,7 @@ public sealed class TableImportTests
     [InlineData("utf-8", "\uFEFFuser;Cost Center;limit\r\nann;R&D, Malmö;10\r\nbob;;2,5\r\n")]
     [InlineData("utf-8", "sep=|\r\nuser|Cost Center|limit\r\nann|R&D, Malmö|10\r\nbob||2.5\r\n")]
     [InlineData("utf-8", "Owners of accounts,,\r\r user ,\"Cost\nCenter\",limit\r\"ann\", \"R&D, Malmö\" ,10\rbob,,2.5\r")]
+    [InlineData("utf-8", "Owners; of 24\" monitors, all\n\n\"Cost\nCenter\";user;limit\nR&D, Malmö;ann;10\n;bob;2.5\n")]
     [InlineData("utf-16", "\uFEFFuser\tCost Center\tlimit\r\nann\t\"R&D, Malmö\"\t10\r\nbob\t\t2.5\r\n")]
     [InlineData("latin1", "user;Cost Center;limit\r\nann;R&D, Malmö;10\r\nbob;;2.5\r\n")]
     public void A_spreadsheet_can_save_the_table_in_any_way(string encoding, string text)
@@ -28,6 +29,7 @@ public sealed class TableImportTests
     [InlineData("k,v\na,1,2", "line 2: it has more columns than the header")]
     [InlineData("k,v\na,\"1\nb,2\n", "line 2: a quote is not closed")]
     [InlineData("name;v\na;1", "it has no column 'k'; its columns are 'name', 'v'")]
+    [InlineData("k;a, b, c\nx;1", "name it in a first line such as sep=;")]
     [InlineData("k,v,v\na,1,2", "two columns are named 'v'")]
     [InlineData("k,v\r\n,\r\n", "it has no rows")]
     [InlineData("\r\n", "it is empty")]
