@@ -18,6 +18,8 @@ internal static class PastedText
     /// <summary>Returns the first such error; null if there is none.</summary>
     public static ConfigError? FindError(string file, string text)
     {
+        if (text is ['\0', ..] or [_, '\0', ..])
+            return new(file, 0, "", "is damaged, or UTF-16 without a byte order mark; save it as UTF-8");
         var lines = text.Split('\n');
         if (!lines.Any(line => IsFence(line) || HasTab(line) || MatchOddSpace(line).Success)) return null;
         var literal = LiteralLines(text, out var failure);

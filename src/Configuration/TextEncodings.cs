@@ -2,55 +2,49 @@ using System.Text;
 
 namespace Massif.Configuration;
 
-/// <summary>Detects the encoding of files that users provide.</summary>
+/// <summary>Turns the files that users provide into text. A byte order mark decides the encoding, and nothing is guessed.</summary>
 public static class TextEncodings
 {
-    private const int SampleBytes = 1024;
-    private const int CharactersMin = 3;
+    /// <summary>What to do about a file in another encoding.</summary>
+    public const string Remedy = "save it as UTF-8, or pass --encoding, such as windows-1252 (Excel) or utf-16";
 
-    /// <summary>Returns the UTF-16 encoding of a text that begins with these bytes; null if it is not UTF-16.</summary>
-    /// <remarks>Without a byte order mark, most characters must be Latin-1, so that every second byte is zero.</remarks>
-    public static Encoding? Utf16Of(ReadOnlySpan<byte> head)
+    /// <summary>Gets UTF-8 that throws <see cref="DecoderFallbackException"/> at invalid bytes, instead of replacing them.</summary>
+    public static Encoding StrictUtf8 { get; } = new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+
+    /// <summary>Opens a text. Without a byte order mark, it has the given encoding, or else UTF-8.</summary>
+    public static StreamReader Open(Stream bytes, Encoding? encoding = null) =>
+        new(bytes, encoding ?? Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
+
+    /// <summary>Returns the encoding in which <see cref="Open"/> reads a text that begins with these bytes.</summary>
+    public static Encoding Of(ReadOnlySpan<byte> head, Encoding? encoding)
     {
-        if (head.StartsWith(Encoding.Unicode.Preamble)) return Encoding.Unicode;
-        if (head.StartsWith(Encoding.BigEndianUnicode.Preamble)) return Encoding.BigEndianUnicode;
-        var (little, big, all) = (0, 0, 0);
-        for (var at = 0; at + 1 < Math.Min(head.Length, SampleBytes); at += 2)
-        {
-            if (head[at] == 0 && head[at + 1] == 0) continue;
-            all++;
-            if (head[at + 1] == 0) little++;
-            if (head[at] == 0) big++;
-        }
-
-        if (all < CharactersMin || HasBareLineFeed(head)) return null;
-        if (little * 2 > all && big * 8 < little) return Encoding.Unicode;
-        return big * 2 > all && little * 8 < big ? Encoding.BigEndianUnicode : null;
+        using var text = Open(new MemoryStream(head[..Math.Min(head.Length, sizeof(uint))].ToArray()), encoding);
+        text.Peek();
+        return text.CurrentEncoding;
     }
 
-    /// <summary>Reads a text file in UTF-8 or UTF-16. The result has no byte order mark, and its lines end with LF.</summary>
+    /// <summary>Returns the encoding with this name; null if there is none.</summary>
+    public static Encoding? Find(string name)
+    {
+        try
+        {
+            return CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+        }
+        catch (Exception unknown) when (unknown is ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Reads a text file. The result has no byte order mark, and its lines end with LF.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be read.</exception>
     public static string ReadFile(string path) => Decode(File.ReadAllBytes(path));
 
     /// <summary>Like <see cref="ReadFile"/>, for the content of a file.</summary>
-    public static string Decode(byte[] bytes)
+    public static string Decode(byte[] bytes, Encoding? encoding = null)
     {
-        using var reader = new StreamReader(new MemoryStream(bytes), Utf16Of(bytes) ?? Encoding.UTF8);
+        using var reader = Open(new MemoryStream(bytes), encoding);
         return reader.ReadToEnd().Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
-    }
-
-    // A log whose first line has many NUL bytes must not hide the lines after it. In UTF-16, bytes of LF inside a character are rare.
-    private static bool HasBareLineFeed(ReadOnlySpan<byte> text)
-    {
-        var (bare, paired) = (0, 0);
-        for (var at = 1; at + 1 < text.Length; at++)
-        {
-            if (text[at] != '\n') continue;
-            if (text[at + 1] == 0 || (text[at - 1] == 0 && at + 2 < text.Length && text[at + 2] == 0)) paired++;
-            else if (!text.Slice(at + 1, Math.Min(8, text.Length - at - 1)).Contains((byte)0)) bare++;
-        }
-
-        return bare > paired;
     }
 }

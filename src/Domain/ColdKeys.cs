@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Massif.Configuration;
 
 namespace Massif.Domain;
@@ -45,8 +44,9 @@ public static class ColdKeys
             throw new IOException($"the key file {file} {(isMissing ? "does not exist" : $"cannot be read: {failure.Message}")}", failure);
         }
 
-        var text = (TextEncodings.Utf16Of(bytes) ?? Encoding.UTF8).GetString(bytes);
-        var digits = string.Concat(text.Where(c => !char.IsWhiteSpace(c) && c is not ('\uFEFF' or '\u200B' or '\u001A' or ':'))).Trim('"');
+        var text = TextEncodings.Decode(bytes);
+        var digits = string.Concat(text.Where(c => !char.IsWhiteSpace(c) && c is not ('\0' or '\uFEFF' or '\u200B' or '\u001A' or ':')))
+            .Trim('"');
         if (digits is ['0', 'x' or 'X', ..]) digits = digits[2..];
         var error = bytes.Length > MaxKeyFileBytes ? "is too large"
             : !digits.All(char.IsAsciiHexDigit) ? "has other characters"

@@ -12,8 +12,7 @@ public sealed class YamlFileTests : IDisposable
     [Theory]
     [InlineData("utf-8", "\uFEFF", "\r")]
     [InlineData("utf-16", "\uFEFF", "\r\n")]
-    [InlineData("utf-16", "", "\n")]
-    [InlineData("utf-16BE", "", "\r")]
+    [InlineData("utf-16BE", "\uFEFF", "\r")]
     public void Encodings_and_line_ends_are_converted(string encoding, string start, string end)
     {
         const string Text = "a: 1\nb: Gr\u00FC\u00DFe\n";
@@ -33,6 +32,7 @@ public sealed class YamlFileTests : IDisposable
     [InlineData("a: |\n  x\nb:\u00A02\n", 3, "U+00A0")]
     [InlineData("```yaml\na: 1\n```\n", 1, "```")]
     [InlineData("a: 1\n```\n", 2, "```")]
+    [InlineData("a\0:\0 \01\0", 0, "UTF-16 without a byte order mark; save it as UTF-8")]
     public void A_pasted_error_is_named_at_its_line(string text, int line, string cause)
     {
         File.WriteAllText(_file, text);

@@ -35,15 +35,18 @@ internal static class IndicatorFile
     /// <param name="now">The current time.</param>
     /// <param name="column">The CSV columns or JSON fields with the indicators, separated by commas; null to detect them.</param>
     /// <param name="skipsInvalid">Whether invalid entries are skipped instead of rejecting the file.</param>
+    /// <param name="encoding">The encoding of a file without a byte order mark; null for UTF-8.</param>
     /// <exception cref="FormatException">The file is damaged, too large, or has no usable indicators.</exception>
-    public static IndicatorImport Read(ArraySegment<byte> content, DateTimeOffset now, string? column = null, bool skipsInvalid = false)
+    public static IndicatorImport Read(
+        ArraySegment<byte> content, DateTimeOffset now, string? column = null, bool skipsInvalid = false, Encoding? encoding = null)
     {
         if (content.AsSpan() is [0x1F, 0x8B, ..] or [(byte)'P', (byte)'K', 3, 4, ..])
             throw new FormatException("it is a compressed file or a workbook; unpack it, or save it as CSV");
-        if (TextEncodings.Utf16Of(content) is { } utf16)
-            content = Encoding.Convert(utf16, Encoding.UTF8, content.Array!, content.Offset, content.Count);
+        if (TextEncodings.Of(content, encoding) is not UTF8Encoding and var other)
+            content = Encoding.Convert(other, Encoding.UTF8, content.Array!, content.Offset, content.Count);
         if (content.AsSpan().StartsWith(Encoding.UTF8.Preamble)) content = content[Encoding.UTF8.Preamble.Length..];
-        if (content.AsSpan().Contains((byte)0)) throw new FormatException("it contains NUL bytes, so it is damaged or not a text file");
+        if (content.AsSpan().Contains((byte)0))
+            throw new FormatException($"it has NUL bytes, so it is damaged or not UTF-8; {TextEncodings.Remedy}");
         var (import, head) = (new IndicatorImport(now), Encoding.UTF8.GetString(content[..Math.Min(content.Count, 4_096)]));
         if (head.TrimStart().StartsWith('<')) throw new FormatException("line 1: it is HTML or XML, such as an error page");
         if (JsonStart.IsMatch(head)) IndicatorJson.Read(content, column, import);

@@ -88,6 +88,10 @@ internal sealed class IndicatorImport(DateTimeOffset now)
         {
             Skip("expired");
         }
+        else if (normal.Contains('\uFFFD', StringComparison.Ordinal))
+        {
+            Reject(place, value, $"UTF-8; {Configuration.TextEncodings.Remedy}");
+        }
         else if (PrivateRanges.Contains(normal))
         {
             Skip("whole private range");

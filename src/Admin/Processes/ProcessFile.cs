@@ -1,29 +1,41 @@
 using System.Text;
 using System.Xml;
+using Massif.Configuration;
 using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Admin;
 
-/// <summary>Opens models and event logs, which may be compressed and encoded as UTF-8, UTF-16 or Windows-1252.</summary>
+/// <summary>Opens models and event logs, which may be compressed.</summary>
 internal static class ProcessFile
 {
     private const int DepthMax = 64;
-    private static readonly Encoding Lenient = Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new AnsiFallback());
 
     // A DOCTYPE is skipped, so a reference to one of its entities is an error.
     private static readonly XmlReaderSettings Settings = new() { DtdProcessing = DtdProcessing.Ignore, XmlResolver = null };
 
     /// <summary>Reads a file, or standard input for <c>-</c>.</summary>
     /// <exception cref="InvalidDataException">It is unreadable or invalid. The message names the file.</exception>
-    public static T Read<T>(string path, Func<TextReader, T> read)
+    public static T Read<T>(string path, Encoding? encoding, Func<TextReader, T> read) => ReadBytes(path, bytes =>
+    {
+        // The reader of logs has already converted UTF-16.
+        using var text = TextEncodings.Open(bytes, encoding is null or UnicodeEncoding ? TextEncodings.StrictUtf8 : encoding);
+        while (text.Peek() == '\uFEFF') text.Read();
+        return read(text);
+    });
+
+    /// <inheritdoc cref="Read"/>
+    public static T ReadBytes<T>(string path, Func<Stream, T> read)
     {
         try
         {
             if (!File.Exists(path) && path != "-") throw new FormatException(Directory.Exists(path) ? "is a directory" : "does not exist");
             using var file = path == "-" ? Console.OpenStandardInput() : File.OpenRead(path);
-            using var text = new StreamReader(LineReader.OpenText(file, path), Lenient, detectEncodingFromByteOrderMarks: false);
-            while (text.Peek() == '\uFEFF') text.Read();
-            return read(text);
+            using var bytes = LineReader.OpenText(file, path);
+            return read(bytes);
+        }
+        catch (DecoderFallbackException error)
+        {
+            throw new InvalidDataException($"{path}: is not UTF-8; {TextEncodings.Remedy}", error);
         }
         catch (Exception error) when (error is FormatException or XmlException)
         {
@@ -47,31 +59,5 @@ internal static class ProcessFile
     {
         var text = name.Replace('\0', ' ').Replace('\uFFFE', ' '); // Some exports pad with NUL, and U+FFFE cannot be normalized.
         return string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Normalize();
-    }
-
-    /// <summary>Decodes bytes that are invalid in UTF-8 as Windows-1252, which covers Excel's CSV and ProM's ISO-8859-1.</summary>
-    private sealed class AnsiFallback : DecoderFallback
-    {
-        public override int MaxCharCount => 4;
-
-        public override DecoderFallbackBuffer CreateFallbackBuffer() => new AnsiBuffer();
-    }
-
-    private sealed class AnsiBuffer : DecoderFallbackBuffer
-    {
-        private string _text = "";
-        private int _next;
-
-        public override int Remaining => _text.Length - _next;
-
-        public override bool Fallback(byte[] bytesUnknown, int index)
-        {
-            (_text, _next) = (CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(bytesUnknown), 0);
-            return true;
-        }
-
-        public override char GetNextChar() => Remaining > 0 ? _text[_next++] : '\0';
-
-        public override bool MovePrevious() => _next > 0 && --_next >= 0;
     }
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Analysis.Inventory;
 using static Massif.Admin.ScanText;
@@ -25,7 +26,7 @@ internal static class RatingFile
 
     /// <summary>Reads the list with this name.</summary>
     /// <exception cref="FormatException">The file is damaged, or something else.</exception>
-    public static RatingList Read(string path, string name) => ScanInput.Read(path, input =>
+    public static RatingList Read(string path, string name, Encoding? encoding = null) => ScanInput.Read(path, input =>
     {
         if (Detect(input) is var found && found != name)
         {
@@ -41,7 +42,7 @@ internal static class RatingFile
         if (time > TimeProvider.System.GetUtcNow() + Contracts.ScanEdit.ClockTolerance)
             throw new FormatException($"it is dated in the future ({time:u})");
         return values.Count > 0 ? new RatingList(name, time.UtcDateTime.Date, values) : throw new FormatException("it lists no CVE");
-    });
+    }, encoding);
 
     private static DateTimeOffset? ReadJson(ScanInput input, Dictionary<long, int> values)
     {

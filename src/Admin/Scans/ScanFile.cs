@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Massif.Admin;
 
 /// <summary>Reads a scanner's report. The content decides its format, not the name.</summary>
@@ -5,8 +7,9 @@ internal static class ScanFile
 {
     /// <summary>Reads a file.</summary>
     /// <exception cref="FormatException">It is unreadable, damaged, incomplete or too large.</exception>
-    public static ScanReport Read(string path, string zone, string? host = null, string? target = null, bool isPortScan = false) =>
-        ScanInput.Read(path, input => Read(input, zone, host, target, isPortScan));
+    public static ScanReport Read(
+        string path, string zone, string? host = null, string? target = null, bool isPortScan = false, Encoding? encoding = null) =>
+        ScanInput.Read(path, input => Read(input, zone, host, target, isPortScan), encoding);
 
     /// <summary>Reads the report of a scan from a zone. <paramref name="host"/> names its only host.</summary>
     public static ScanReport Read(ScanInput input, string zone, string? host = null, string? target = null, bool isPortScan = false)

@@ -8,7 +8,7 @@ using Massif.Configuration;
 
 namespace Massif.Admin;
 
-/// <summary>A report or rating list as UTF-8, whether it is a file or a pipe, gzipped, or UTF-16.</summary>
+/// <summary>A report or rating list as UTF-8, whether it is a file or a pipe, gzipped, or in another encoding.</summary>
 internal sealed class ScanInput
 {
     /// <summary>The maximum size after unpacking.</summary>
@@ -22,19 +22,20 @@ internal sealed class ScanInput
 
     private readonly Stream _file;
     private readonly bool _isGzip;
-    private readonly Encoding? _utf16;
+    private readonly Encoding? _encoding; // Null for UTF-8.
 
     /// <summary>Inspects a seekable stream.</summary>
-    public ScanInput(Stream file, DateTimeOffset modified)
+    public ScanInput(Stream file, DateTimeOffset modified, Encoding? encoding = null)
     {
         (_file, Modified) = (file, modified);
         CheckSize(file.Length);
         _isGzip = Peek() is [0x1F, 0x8B, ..];
         if (_isGzip) CheckGzip();
         if (Peek() is [(byte)'P', (byte)'K', 3, 4, ..]) throw new FormatException("it is a ZIP archive or a workbook; unpack it first");
-        _utf16 = TextEncodings.Utf16Of(Peek());
+        _encoding = TextEncodings.Of(Peek(), encoding) is not UTF8Encoding and var other ? other : null;
         Head = Encoding.UTF8.GetString(Peek()).TrimStart('\uFEFF').TrimStart();
         if (Head == "") throw new FormatException("it is empty");
+        if (Head is ['\0', ..] or [_, '\0', ..]) throw new FormatException($"it is damaged or not UTF-8; {TextEncodings.Remedy}");
     }
 
     /// <summary>Gets the start of the text, without leading white space.</summary>
@@ -45,17 +46,17 @@ internal sealed class ScanInput
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="FormatException">It cannot be read. The message names the file and the cause.</exception>
-    public static T Read<T>(string path, Func<ScanInput, T> read)
+    public static T Read<T>(string path, Func<ScanInput, T> read, Encoding? encoding = null)
     {
         try
         {
             if (!File.Exists(path)) throw new IOException(Directory.Exists(path) ? "it is a directory" : "there is no such file");
             using var file = File.OpenRead(path);
-            if (file.CanSeek) return read(new(file, File.GetLastWriteTimeUtc(file.SafeFileHandle)));
+            if (file.CanSeek) return read(new(file, File.GetLastWriteTimeUtc(file.SafeFileHandle), encoding));
             using var copy = File.Open(Path.GetTempFileName(), FileMode.Open);
             File.Delete(copy.Name);
             Copy(file, copy);
-            return read(new(copy, TimeProvider.System.GetUtcNow()));
+            return read(new(copy, TimeProvider.System.GetUtcNow(), encoding));
         }
         catch (Exception failed) when (CauseOf(failed) is { } cause)
         {
@@ -68,9 +69,9 @@ internal sealed class ScanInput
     {
         _file.Position = 0;
         var bytes = _isGzip ? new GZipStream(_file, CompressionMode.Decompress, leaveOpen: true) : _file;
-        return _utf16 is null
+        return _encoding is null
             ? new(bytes, leaveOpen: !_isGzip)
-            : new(Encoding.CreateTranscodingStream(bytes, _utf16, Encoding.UTF8, leaveOpen: !_isGzip), leaveOpen: false);
+            : new(Encoding.CreateTranscodingStream(bytes, _encoding, Encoding.UTF8, leaveOpen: !_isGzip), leaveOpen: false);
     }
 
     /// <summary>Streams the JSON into a type, which keeps only the properties that it declares.</summary>

@@ -3,7 +3,7 @@ using Massif.Configuration;
 
 namespace Massif.Admin;
 
-/// <summary>The rows of a CSV file as spreadsheets save it. It detects the encoding, the delimiter and the header.</summary>
+/// <summary>The rows of a CSV file as spreadsheets save it. It detects the delimiter and the header.</summary>
 internal sealed class TableCsv
 {
     private const int TitleRowsMax = 20;
@@ -12,9 +12,9 @@ internal sealed class TableCsv
 
     /// <summary>Finds the header, which is the widest of the first rows that name the key.</summary>
     /// <exception cref="FormatException">The file is no text, or has no such header.</exception>
-    public TableCsv(ReadOnlySpan<byte> content, string key)
+    public TableCsv(ReadOnlySpan<byte> content, string key, Encoding? encoding)
     {
-        _text = Decode(content);
+        _text = Decode(content, encoding);
         var candidates = Csv.FirstRowsOf(new StringReader(_text)).Take(TitleRowsMax).ToList();
         if (candidates.Count == 0) throw new FormatException("it is empty");
         var named = candidates.FindAll(row => IndexOf(key, row.Cells) >= 0);
@@ -42,9 +42,6 @@ internal sealed class TableCsv
     /// <summary>Gets the number of rows above the header.</summary>
     public int TitleRows { get; }
 
-    /// <summary>Gets whether the file is not Unicode, and was read in the encoding of Excel for Western languages.</summary>
-    public bool IsWindows1252 { get; private set; }
-
     /// <summary>Gets the rows below the header, without repetitions of it.</summary>
     public IEnumerable<CsvRow> Rows =>
         Csv.RowsOf(new StringReader(_text), Delimiter).Where(row => row.Line > Header.Line && !row.Cells.SequenceEqual(Header.Cells));
@@ -56,15 +53,20 @@ internal sealed class TableCsv
         ? exact
         : Array.FindIndex(cells, cell => cell.Equals(key.Trim(), StringComparison.OrdinalIgnoreCase));
 
-    private string Decode(ReadOnlySpan<byte> content)
+    private static string Decode(ReadOnlySpan<byte> content, Encoding? encoding)
     {
         if (content is [0x1F, 0x8B, ..] or [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
             throw new FormatException("it is a compressed file or a workbook; unpack it, or save it as CSV");
-        var encoding = TextEncodings.Utf16Of(content) ?? (System.Text.Unicode.Utf8.IsValid(content) ? Encoding.UTF8 : null);
-        IsWindows1252 = encoding is null;
-        if (IsWindows1252 && content.StartsWith(Encoding.UTF8.Preamble)) throw new FormatException("it is damaged UTF-8");
-        var text = (encoding ?? CodePagesEncodingProvider.Instance.GetEncoding(1252)!).GetString(content);
-        if (text.Contains('\0', StringComparison.Ordinal)) throw new FormatException("it has NUL bytes, so it is damaged or not text");
-        return text.Replace("\uFEFF", "", StringComparison.Ordinal).Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+        try
+        {
+            var text = TextEncodings.Decode(content.ToArray(), encoding ?? TextEncodings.StrictUtf8);
+            return text.Contains('\0', StringComparison.Ordinal)
+                ? throw new FormatException($"it has NUL bytes, so it is damaged or not UTF-8; {TextEncodings.Remedy}")
+                : text.Replace("\uFEFF", "", StringComparison.Ordinal);
+        }
+        catch (DecoderFallbackException invalid)
+        {
+            throw new FormatException($"it is not UTF-8; {TextEncodings.Remedy}", invalid);
+        }
     }
 }

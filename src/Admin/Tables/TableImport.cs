@@ -21,14 +21,13 @@ internal sealed partial class TableImport
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="FormatException">It is no valid table. The message has a line for each cause.</exception>
-    public TableImport(string name, ReadOnlySpan<byte> content, string key)
+    public TableImport(string name, ReadOnlySpan<byte> content, string key, Encoding? encoding = null)
     {
-        _csv = new(content, key);
+        _csv = new(content, key, encoding);
         var header = _csv.Header.Cells;
         var others = Enumerable.Range(0, header.Length).Where(index => index != _csv.KeyIndex && header[index].Length > 0);
         _columns = [_csv.KeyIndex, .. others];
         if (_columns.Length > LookupTable.ColumnsMax) throw new FormatException($"a table can have {LookupTable.ColumnsMax} columns");
-        if (_csv.IsWindows1252) _notes.Add("The file is not UTF-8, and was read as Windows-1252.");
         if (_csv.TitleRows > 0) _notes.Add($"The header is on line {_csv.Header.Line}. The lines above it were left out.");
         if (_columns.Length == 1) _notes.Add("The file has no column besides the key, so lookup adds nothing.");
         ReadRows();

@@ -50,7 +50,7 @@ internal sealed class IntelAddCommand
         });
         var command = new Command("add", "Add a list of addresses, networks, domains, URLs, email addresses, and hashes, or update it.")
         {
-            _name, _file, _expires, _column, _skip, StrictImport.Option, _shrink, _dryRun, _domain,
+            _name, _file, _expires, _column, ImportEncoding.Option, _skip, StrictImport.Option, _shrink, _dryRun, _domain,
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -74,8 +74,8 @@ internal sealed class IntelAddCommand
         {
             if (!File.Exists(path)) throw new IOException(Directory.Exists(path) ? "it is a directory" : "there is no such file");
             using var file = File.OpenRead(path);
-            var content = IndicatorFile.Load(file);
-            return IndicatorFile.Read(content, TimeProvider.System.GetUtcNow(), parse.GetValue(_column), parse.GetValue(_skip));
+            var (content, encoding) = (IndicatorFile.Load(file), parse.GetValue(ImportEncoding.Option));
+            return IndicatorFile.Read(content, TimeProvider.System.GetUtcNow(), parse.GetValue(_column), parse.GetValue(_skip), encoding);
         }
         catch (Exception failed) when (failed is FormatException or IOException or UnauthorizedAccessException)
         {

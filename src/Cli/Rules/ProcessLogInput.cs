@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Query;
@@ -31,7 +32,7 @@ internal static class ProcessLogInput
     };
 
     /// <summary>Gets the options.</summary>
-    public static IReadOnlyList<Option> Options { get; } = [Format, Case, Activity, Time, Person, TimeFormat];
+    public static IReadOnlyList<Option> Options { get; } = [Format, Case, Activity, Time, Person, TimeFormat, ImportEncoding.Option];
 
     /// <summary>Reads event logs; null if the files hold log lines.</summary>
     /// <exception cref="InvalidDataException">A file is unreadable or invalid.</exception>
@@ -40,12 +41,14 @@ internal static class ProcessLogInput
         var options = new ProcessLogOptions(
             parse.GetValue(Case), parse.GetValue(Activity), parse.GetValue(Time), parse.GetValue(Person), parse.GetValue(TimeFormat));
         var formats = Array.ConvertAll(files, file => parse.GetValue(Format) ?? FormatOf(file, rules, options != new ProcessLogOptions()));
-        if (formats.All(format => format == Lines)) return null;
+        var encoding = parse.GetValue(ImportEncoding.Option);
+        if (formats.All(format => format == Lines))
+            return encoding is null ? null : throw new InvalidDataException("--encoding applies only to event logs; see --input-format");
         if (formats.Contains(Lines)) throw new InvalidDataException("event logs and log lines cannot be read together; see --input-format");
         (var log, options) = (new ProcessLog(), options with { Zone = zone });
         foreach (var (file, format) in files.Zip(formats))
         {
-            ProcessFile.Read(file, text =>
+            ProcessFile.Read(file, encoding, text =>
                 format == Xes ? new XesReader(log, options).Read(text, cancel) : new ProcessCsvReader(log, options).Read(text, cancel));
         }
 
@@ -63,7 +66,7 @@ internal static class ProcessLogInput
             ".CSV" or ".TSV" when processes == rules.Rules.Length => Csv,
             // Some devices write their log lines as CSV. A pipe has no length, and cannot be read twice.
             ".CSV" or ".TSV" or ".TXT" when processes > 0 && new FileInfo(file) is { Exists: true, Length: > 0 }
-                && ProcessFile.Read(file, ProcessCsvReader.HasHeader) => Csv,
+                && ProcessFile.Read(file, Encoding.UTF8, ProcessCsvReader.HasHeader) => Csv,
             _ => Lines,
         };
     }

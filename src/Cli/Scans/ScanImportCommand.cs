@@ -59,7 +59,8 @@ internal sealed class ScanImportCommand
     {
         var command = new Command("import", "Import the report of a vulnerability or port scanner, or update KEV and EPSS.")
         {
-            _file, _from, _kev, _epss, _incremental, _host, _target, _portsOnly, StrictImport.Option, _dryRun, _json, _domain,
+            _file, _from, _kev, _epss, _incremental, _host, _target, _portsOnly, ImportEncoding.Option, StrictImport.Option,
+            _dryRun, _json, _domain,
         };
         command.SetAction((parse, cancel) => ScanCommand.ReportErrorsAsync(() => RunAsync(parse, cancel), "Nothing was changed."));
         return command.WithExamples(
@@ -104,8 +105,9 @@ internal sealed class ScanImportCommand
     private async Task RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var (report, lists, isDryRun) = (ReadReport(parse), new List<RatingList>(), parse.GetValue(_dryRun));
-        if (parse.GetValue(_kev) is { } kev) lists.Add(RatingFile.Read(kev, RatingList.Kev));
-        if (parse.GetValue(_epss) is { } epss) lists.Add(RatingFile.Read(epss, RatingList.Epss));
+        var encoding = parse.GetValue(ImportEncoding.Option);
+        if (parse.GetValue(_kev) is { } kev) lists.Add(RatingFile.Read(kev, RatingList.Kev, encoding));
+        if (parse.GetValue(_epss) is { } epss) lists.Add(RatingFile.Read(epss, RatingList.Epss, encoding));
         if (report is null && lists.Count == 0) throw new FormatException("Name a report, --kev FILE, or --epss FILE");
         ScanOutcomes? outcomes = null;
         var (isStrict, isIncremental) = (parse.GetValue(StrictImport.Option), parse.GetValue(_incremental));
@@ -142,7 +144,7 @@ internal sealed class ScanImportCommand
         if (zone == "" || zone != ScanText.Clean(zone, 63)) throw new FormatException("--from must be a name of 1 to 63 characters");
         if (target is not null && (target == "" || target != ScanText.Clean(target)))
             throw new FormatException("--target must be a name of 1 to 255 characters");
-        return ScanFile.Read(path, zone, host, target, isPortScan);
+        return ScanFile.Read(path, zone, host, target, isPortScan, parse.GetValue(ImportEncoding.Option));
     }
 
     private void Print(ParseResult parse, ScanReport? report, List<RatingList> lists, ScanOutcomes? outcomes, bool isDryRun)

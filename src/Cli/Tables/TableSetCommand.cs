@@ -26,7 +26,7 @@ internal sealed class TableSetCommand
         });
         var command = new Command("set", "Create or replace a table.")
         {
-            _name, _file, _key, StrictImport.Option, _dryRun, OperatorAccess.DomainOption(),
+            _name, _file, _key, ImportEncoding.Option, StrictImport.Option, _dryRun, OperatorAccess.DomainOption(),
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -79,7 +79,8 @@ internal sealed class TableSetCommand
         {
             if (!File.Exists(path)) throw new IOException(Directory.Exists(path) ? "it is a directory" : "there is no such file");
             using var file = File.OpenRead(path);
-            return new(parse.GetValue(_name)!, IndicatorFile.Load(file, TableImport.FileBytesMax), parse.GetValue(_key)!);
+            var content = IndicatorFile.Load(file, TableImport.FileBytesMax);
+            return new(parse.GetValue(_name)!, content, parse.GetValue(_key)!, parse.GetValue(ImportEncoding.Option));
         }
         catch (Exception failed) when (failed is FormatException or IOException or UnauthorizedAccessException)
         {

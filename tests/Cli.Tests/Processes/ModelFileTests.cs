@@ -44,6 +44,15 @@ public sealed class ModelFileTests : IDisposable
     }
 
     [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    public void A_model_that_an_editor_saved_as_Unicode_can_keep_its_declaration(string encoding)
+    {
+        File.WriteAllBytes(_directory["net"], Encoding.GetEncoding(encoding).GetBytes(Pnml));
+        Assert.Contains(ModelFile.Load(_directory["net"], []).Transitions, one => one.Activity == "prüfen");
+    }
+
+    [Theory]
     [InlineData("<!--arc-->", "<arctype><text>inhibitor</text></arctype>", "line 6: arc '2' has the type 'inhibitor'")]
     [InlineData("<!--arc-->", "<inscription><text>2000000000</text></inscription>", "limit of 1000 tokens")]
     [InlineData("<!--net-->", "<arc source='b' target='q'/>", "unbounded: place 'r'")]

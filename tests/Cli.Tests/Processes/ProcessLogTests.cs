@@ -44,7 +44,8 @@ public sealed class ProcessLogTests : IDisposable
 
     [Theory]
     [InlineData("utf-8", Header + "1,Prüfen,2026-03-13T10:00+01:00,ann\n\n1,ASK,2026-01-02,ann\n2,ask,2026-02-01,bob")]
-    [InlineData("latin1", "sep=;\r\nExport\r\nCase ID;Activity;Date;Time;User\r\n1;ask;1.3.2026;8:00;a\r\n1;Prüfen;13.03.2026;9:00;a\r\n")]
+    [InlineData("latin1", "sep=;\r\nExport\r\nCase ID;Activity;Date;Time;User\r\n1;ask;1.3.2026;8:00;a\r\n1;Prüfen;13.03.2026;9:00;a\r\n",
+        "--encoding", "windows-1252")]
     [InlineData("utf-16", "case\ttask\ttime\tuser\n1\task\t3/12/26 9:00 PM\ta\n1\tPrüfen\t3/13/26 9:00 AM\ta")]
     [InlineData("utf-8", Header + "1,ask,12/03/2026,a\n1,Prüfen,13/03/2026 10:00,a", "--timezone", "+01:00")]
     [InlineData("utf-8", "nr,activity,time,user\n1,ask,46000,a\n1,Prüfen,1773392400,a", "--case-column", "nr")]
@@ -70,6 +71,15 @@ public sealed class ProcessLogTests : IDisposable
         var (code, output, error) = await BacktestAsync(_directory.Write(name, text));
         Assert.Equal((1, ""), (code, output));
         Assert.Contains(expected, error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_log_that_is_not_UTF8_is_rejected_with_the_remedy()
+    {
+        await File.WriteAllTextAsync(_directory["log.csv"], Header + "1,Prüfen,2026-01-02,a", Encoding.Latin1);
+        var (code, _, error) = await BacktestAsync(_directory["log.csv"]);
+        Assert.Equal(1, code);
+        Assert.Contains("is not UTF-8; save it as UTF-8, or pass --encoding", error, StringComparison.Ordinal);
     }
 
     [Fact]

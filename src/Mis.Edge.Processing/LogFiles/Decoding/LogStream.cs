@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Configuration;
 using Massif.Get.Evtx;
 
 namespace Massif.Mis.Edge.Processing.LogFiles;
@@ -78,7 +77,7 @@ internal sealed class LogStream(Stream input, string name) : ReadOnlyStream
         if (Head(source).StartsWith(EvtxHeader.Magic))
             return Own(new EvtxLines(source, source == _file ? _seekable : null, name, KeepsOrder));
         source.SkipZeros(2);
-        if (TextEncodings.Utf16Of(Head(source)) is not { } encoding) return source;
+        if (LogEncoding.Utf16Of(Head(source)) is not { } encoding) return source;
         _utf16 = source;
         return Own(Encoding.CreateTranscodingStream(source, encoding, Encoding.UTF8, leaveOpen: true));
     }

@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Processing.LogFiles;
 
@@ -24,7 +23,7 @@ internal readonly record struct TextForm(bool IsArchive, Encoding? Utf16, bool I
         var zeros = sample.IndexOfAnyExcept((byte)0);
         if (zeros < 0) return default;
         sample = sample[(zeros & ~1)..];
-        var utf16 = TextEncodings.Utf16Of(sample);
+        var utf16 = LogEncoding.Utf16Of(sample);
         var text = utf16 is null ? sample : Encoding.UTF8.GetBytes(utf16.GetString(sample));
         var hasLf = text.Contains((byte)'\n');
         var isCertain = hasLf ? sample.Length >= Compression.MagicBytes : sample.Length >= SampleBytes;

@@ -30,6 +30,15 @@ public sealed class LineReaderTests
     }
 
     [Fact]
+    public void A_first_line_with_many_NUL_bytes_does_not_make_a_log_UTF_16()
+    {
+        var first = string.Concat(Enumerable.Repeat("a\0", 450));
+        Assert.Null(LogEncoding.Utf16Of(Encoding.UTF8.GetBytes($"{first}\nthe second line\nthe third line\n")));
+        foreach (var encoding in new[] { Encoding.Unicode, Encoding.BigEndianUnicode })
+            Assert.Equal(encoding, LogEncoding.Utf16Of(encoding.GetBytes("the first line, \u4e0a\nthe second line\n")));
+    }
+
+    [Fact]
     public void A_CR_in_a_log_with_LF_does_not_start_a_line() => Assert.Equal(["user a\rforged", "next"], Read("user a\rforged\nnext\n"));
 
     [Theory]
