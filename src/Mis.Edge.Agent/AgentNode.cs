@@ -29,6 +29,7 @@ public sealed partial class AgentNode : INode
     private readonly FileDisk _disk;
     private readonly AgentHost _host;
     private readonly CentralService? _applier; // Null unless the agent has opted in.
+    private readonly ConditionUpgrade _conditions;
     private readonly EdgeConnection _connection;
     private readonly HostWithInputs _inputs;
     private readonly CommandServices? _commands; // Null if the agent executes no commands.
@@ -39,6 +40,7 @@ public sealed partial class AgentNode : INode
         (_options, _actors, _logger) = (options, actors, logger);
         _diskInbox = _handle.AddInbox("disk", DiskAnswers);
         _requests = _handle.AddInbox("requests", Requests);
+        _conditions = new(options.Earlier, logger);
         var disk = new FileDiskOptions { Durability = options.Durability, FreePercentMin = options.StopAtFreePercent / 2 };
         _disk = FileDisk.Open(options.DataDirectory, disk, OnSynced, LogError);
         try
@@ -77,10 +79,20 @@ public sealed partial class AgentNode : INode
         };
         var enrollment = Path.GetDirectoryName(options.Identity?.PinnedFile);
         if (options.Fleet is { } limits)
-            _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger) { Enrollment = enrollment };
+        {
+            _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger)
+            {
+                Enrollment = enrollment,
+                Earlier = options.Earlier,
+            };
+        }
         else if (enrollment is not null)
+        {
             File.Delete(CentralService.FileIn(enrollment).Path); // It would be outdated when the agent opts in.
+        }
+
         _applier?.Restore(_clock.Read());
+        _conditions.Finish(_applier, []);
         AddTo(_memory);
     }
 
@@ -136,7 +148,7 @@ public sealed partial class AgentNode : INode
         foreach (var service in _inputs.Open(_options.Inputs, Path.Combine(_options.DataDirectory, "inputs"), static () => true, _logger))
             _actors.Start(service);
         var telemetry = new NodeTelemetry(
-            _counters, TurnAsync, _actors.StatusAsync, Metrics, () => Health() with { Warning = _inputs.Warning() });
+            _counters, TurnAsync, _actors.StatusAsync, Metrics, () => Health() with { Warning = Warning() });
         if (_options.MonitorListen is { } monitor)
             _actors.Start(await Service.OpenServerAsync("monitor", () => MetricsServer.StartMonitorAsync(monitor, telemetry)));
         if (_options.HttpListen is not { } address) return;
@@ -151,6 +163,9 @@ public sealed partial class AgentNode : INode
         Metric.Of("massif_agent_connected", _connection.IsOpen ? 1 : 0),
         .. _polls is null ? Array.Empty<Metric>() : [Metric.Of("massif_agent_commands_connected", _polls.IsOpen ? 1 : 0)],
     ];
+
+    private string? Warning() =>
+        string.Join("; ", new[] { _inputs.Warning(), _conditions.Warning }.OfType<string>()) is { Length: > 0 } all ? all : null;
 
     private NodeHealth Health()
     {

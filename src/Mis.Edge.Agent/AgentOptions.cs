@@ -65,6 +65,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets the steps that drop messages before they are queued.</summary>
     public IReadOnlyList<StepOptions> Pipeline { get; init; } = [];
 
+    /// <summary>Gets the conditions that keep their meaning from before an upgrade.</summary>
+    public EarlierConditions Earlier { get; init; } = EarlierConditions.None;
+
     /// <summary>Gets how commands are verified and limited; null if the agent executes none.</summary>
     public AgentCommandOptions? Commands { get; init; }
 
@@ -87,6 +90,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         var (identity, name) = ReadIdentity(map, data);
         var sendTo = map.Value(SendToKey, HostPortIn, "HOST:PORT of a RELP listener, as in edge1.example:2514") ?? new("localhost", 1);
         var parsers = map.Text("parsers", "") is { Length: > 0 } directory ? ReadParsers(map, Path.GetFullPath(directory, home)) : null;
+        var earlier = EarlierConditions.Load(data);
         var options = new AgentOptions(sendTo, map.Map("inputs", !map.Has("fleet")) is { } inputs ? ReadInputs(inputs) : [])
         {
             Tls = map.Map("tls", required: false) is { } tls ? AgentTls.Read(tls, sendTo.Host) : null,
@@ -101,8 +105,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             MonitorListen = map.MonitorListen(),
             HttpListen = map.Map("http", required: false) is { } http ? ReadHttp(http) : null,
             Parsers = parsers,
-            Probes = ProbeSet.Read(map, parsers),
-            Pipeline = PipelineSteps.Read(map),
+            Probes = ProbeSet.Read(map, parsers, earlier),
+            Pipeline = PipelineSteps.Read(map, earlier),
+            Earlier = earlier,
             Commands = map.Map("commands", required: false) is { } section ? AgentCommandOptions.Read(section, home, identity, name) : null,
         };
         if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.OfAgents.Contains(step.Kind)) is { } changing)

@@ -56,10 +56,11 @@ internal sealed class CommandHost : ICommandEffects
     public CommandHost(CommandOptions options, CommandParts parts, IEnforcement? enforcement, in ClockReading now)
     {
         (_options, _enforcement, _parts, _verifier) = (options, enforcement, parts, new(parts.Domain));
-        Settings = new(parts.Sources, parts.Counters);
         Relay = parts.OnDemand.Relays ? new() : null;
         Clock = new(parts.Counters);
         _log = new(parts.Disk);
+        var filters = _log.State.Commands.Values.Where(one => one is { Kind: CommandKind.Set, Target: EdgeSetting.Filter });
+        Settings = new(parts.Sources, parts.Counters, parts.Earlier.Among(filters.Select(one => one.Value)));
         _tracker = new(options);
         _inForce = parts.Counters.Of("massif_commands_in_force");
         _refused = parts.Counters.Of("massif_command_messages_refused_total{reason=\"malformed\"}");

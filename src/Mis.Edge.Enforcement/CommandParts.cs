@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
@@ -28,6 +29,9 @@ internal sealed record CommandParts(DomainDescription Domain, NodeIndex Edge, ID
 
     /// <summary>Gets the sources of an edge; null on an agent, where no setting is in force.</summary>
     public IParserHost? Sources { get; init; }
+
+    /// <summary>Gets the conditions of an edge that keep their meaning from before an upgrade.</summary>
+    public EarlierConditions Earlier { get; init; } = EarlierConditions.None;
 
     /// <summary>Gets the most addresses that this machine reports as its own.</summary>
     public int AddressesMax { get; init; }

@@ -13,7 +13,8 @@ namespace Massif.Mis.Edge.Enforcement;
 /// </summary>
 /// <param name="sources">Reads the lines, with all parsers but the one that is switched off; null on an agent.</param>
 /// <param name="counters">Count what is dropped.</param>
-internal sealed class CommandSettings(IParserHost? sources, Counters counters)
+/// <param name="earlier">The stored filter, if it keeps its meaning from before an upgrade.</param>
+internal sealed class CommandSettings(IParserHost? sources, Counters counters, EarlierConditions earlier)
 {
     private const string Reason = "command"; // Of all drops.
 
@@ -26,6 +27,9 @@ internal sealed class CommandSettings(IParserHost? sources, Counters counters)
 
     /// <summary>Gets the steps that events go through before those of <c>node.yaml</c>; null if there are none.</summary>
     public EventPipeline? Pipeline { get; private set; }
+
+    /// <summary>Gets the stored filter, if it keeps its meaning from before an upgrade.</summary>
+    public EarlierConditions Earlier => earlier;
 
     /// <summary>Gets why commands have no effect although this edge accepted them, by their ids.</summary>
     public IReadOnlyDictionary<ulong, string> Failures => _failures;
@@ -53,6 +57,7 @@ internal sealed class CommandSettings(IParserHost? sources, Counters counters)
             _news.Enqueue($"the setting {one.Target} reverted to node.yaml: command {IdOf(one)} is no longer active");
         foreach (var one in begun)
             _news.Enqueue($"the setting {one.Target} is \"{one.Value}\" while command {IdOf(one)} is active");
+        foreach (var warning in earlier.Among(begun.Select(one => one.Value)).Warnings) _news.Enqueue(warning);
 
         _commands = next;
         _failures.Clear();
@@ -71,7 +76,7 @@ internal sealed class CommandSettings(IParserHost? sources, Counters counters)
     private static string IdOf(EdgeCommand command) => command.Id.ToString("x16", CultureInfo.InvariantCulture);
 
     /// <summary>Returns the step that a command adds; null if it adds none, or if there is a mistake.</summary>
-    private static StepOptions? Read(EdgeCommand command, out string? error)
+    private StepOptions? Read(EdgeCommand command, out string? error)
     {
         error = EdgeSetting.RefusalOf(command.Target, command.Value);
         if (error is not null || command.Target == EdgeSetting.Parser) return null;
@@ -84,7 +89,7 @@ internal sealed class CommandSettings(IParserHost? sources, Counters counters)
         var condition = command.Target == EdgeSetting.Filter
             ? command.Value
             : string.Create(CultureInfo.InvariantCulture, $"log.syslog.severity.code > {EdgeSetting.SeverityOf(command.Value)}");
-        return EventFilter.TryParseLocal(condition, out var filter, out error, new(PatternCost.OfFilter))
+        return earlier.TryParse(condition, new(PatternCost.OfFilter), out var filter, out error)
             ? new("drop", filter, () => new DropStep(Reason)) { Setting = command.Target }
             : null;
     }

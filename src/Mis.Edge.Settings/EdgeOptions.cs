@@ -45,6 +45,9 @@ public sealed record EdgeOptions(
     /// <summary>Gets the steps through which the events of the inputs go.</summary>
     public IReadOnlyList<StepOptions> Pipeline { get; init; } = [];
 
+    /// <summary>Gets the conditions that keep their meaning from before an upgrade.</summary>
+    public EarlierConditions Earlier { get; init; } = EarlierConditions.None;
+
     /// <summary>Gets the files of the pipeline's <c>geoip</c> step, which whoever runs the pipeline must load.</summary>
     public IReadOnlyList<GeoIpFile> GeoIpFiles => PipelineSteps.GeoIpFilesOf(Pipeline);
 
@@ -66,19 +69,23 @@ public sealed record EdgeOptions(
     public IEnumerable<(string Name, YamlMap Entry)> Tenants =>
         Inputs.Where(input => input.TenantEntry is not null).Select(input => (input.Tenant!, input.TenantEntry!));
 
-    /// <summary>Returns the settings that <see cref="Read(YamlMap)"/> has read.</summary>
+    /// <summary>Returns the settings that <see cref="Read(YamlMap, string)"/> has read.</summary>
     public static EdgeOptions Of(NodeOptions node) =>
         node.Edge as EdgeOptions ?? throw new ArgumentException($"{node.Id} is not an edge.", nameof(node));
 
     /// <summary>Reads the section with the standard kinds of input.</summary>
-    public static EdgeOptions Read(YamlMap section) => Read(section, InputKinds.All);
+    /// <param name="section">The section.</param>
+    /// <param name="data">The data directory of the edge; null if it has none.</param>
+    public static EdgeOptions Read(YamlMap section, string? data = null) => Read(section, InputKinds.All, data: data);
 
     /// <summary>Reads the section with the given kinds of input.</summary>
     /// <param name="section">The section.</param>
     /// <param name="kinds">The kinds of input.</param>
     /// <param name="parsers">The parsers of an edge that runs already; null to read them.</param>
-    public static EdgeOptions Read(YamlMap section, IReadOnlyList<InputKind> kinds, ParserSet? parsers = null)
+    /// <param name="data">The data directory of the edge; null if it has none.</param>
+    public static EdgeOptions Read(YamlMap section, IReadOnlyList<InputKind> kinds, ParserSet? parsers = null, string? data = null)
     {
+        var earlier = data is null ? EarlierConditions.None : EarlierConditions.Load(data);
         if (parsers is null) parsers = ReadParsers(section);
         else if (section.Has("parsers")) section.Text("parsers");
         var options = new EdgeOptions(
@@ -91,8 +98,9 @@ public sealed record EdgeOptions(
             BusyBatchDelayMilliseconds = (int)section.Integer("busy_batch_delay_ms", 0, 1_000, 25),
             QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, 250),
             Parsers = parsers,
-            Probes = ProbeSet.Read(section, parsers),
-            Pipeline = PipelineSteps.Read(section),
+            Probes = ProbeSet.Read(section, parsers, earlier),
+            Pipeline = PipelineSteps.Read(section, earlier),
+            Earlier = earlier,
             Commands = CommandOptions.Read(section.Map("commands", required: false), EnforcerKinds.All),
         };
         InputOptions.RefuseBypass(section, options.Pipeline, options.Inputs);

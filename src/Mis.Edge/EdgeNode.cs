@@ -39,6 +39,7 @@ public sealed partial class EdgeNode : INode
     private readonly EdgeAgents _agents;
     private readonly EdgeParsers _parsers;
     private readonly CentralService? _applier; // Null unless the edge has opted in.
+    private readonly ConditionUpgrade _conditions;
     private readonly GeoIpWatch _geoIp;
     private readonly CommandServices _commands;
     private readonly NodeMembers _members;
@@ -53,6 +54,7 @@ public sealed partial class EdgeNode : INode
         _runtime.OnShown = shown => _ = shown.IsTrue ? ChangeDomainAsync(shown.Text) : Task.CompletedTask;
         _keys = new(config.Domain, config.Index, config.Keys.Agreement);
         var options = EdgeOptions.Of(config.Options);
+        _conditions = new(options.Earlier, logger);
         _disk = _runtime.OpenDisk(options.StopAtFreePercent);
         if (pair is not null)
         {
@@ -111,11 +113,13 @@ public sealed partial class EdgeNode : INode
             _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger)
             {
                 Poll = Offer,
+                Earlier = options.Earlier,
                 IsSuccessor = config.Domain.Has(Feature.Fleet) && config.Domain[config.Index].Since > 1,
             };
             _applier.Restore(_runtime.Clock.Read());
         }
 
+        _conditions.Finish(_applier, _host.Modules.Commands.Host.Settings.Earlier.Kept);
         _sources.Restore(_host); // After the central inputs are known.
         InputGate.AddTo(_runtime.Memory);
         _host.AddTo(_runtime.Memory);
@@ -236,7 +240,7 @@ public sealed partial class EdgeNode : INode
         try
         {
             var config = _runtime.Config.ContinueUnchanged(next)
-                ?? _runtime.Config.ContinueWith(next, section => EdgeOptions.Read(section, InputKinds.All, _parsers.Current));
+                ?? _runtime.Config.ContinueWith(next, (section, data) => EdgeOptions.Read(section, InputKinds.All, _parsers.Current, data));
             using var before = _keys;
             var stopped = _host.TenantWarning;
             await _runtime.ChangeDomainAsync(config, links =>
@@ -277,7 +281,7 @@ public sealed partial class EdgeNode : INode
         string?[] all =
         [
             holding, _host.PairWarning, commands.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning,
-            commands.ClockWarning, _geoIp.Error, _inputs.Warning(), _host.TenantWarning,
+            commands.ClockWarning, _geoIp.Error, _inputs.Warning(), _host.TenantWarning, _conditions.Warning,
         ];
         var warnings = string.Join("; ", all.OfType<string>());
         return warnings.Length > 0 ? warnings : null;

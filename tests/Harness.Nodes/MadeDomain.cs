@@ -31,7 +31,7 @@ public sealed class MadeDomain : IDisposable
         1 + File.ReadLines(file).TakeWhile(line => !line.Contains(text, StringComparison.Ordinal)).Count();
 
     /// <summary>Replaces the project of the edge, which reads the section of an edge.</summary>
-    public static IEdgeOptions ReadEdge(YamlMap section) => new AnyEdge();
+    public static IEdgeOptions ReadEdge(YamlMap section, string data) => new AnyEdge();
 
     public void Dispose()
     {

@@ -30,7 +30,7 @@ public sealed class DurableNodeTests : IDisposable
         await File.WriteAllTextAsync(file, text[..inputs] + "  asking:\n    - {name: asker}\n");
         AskerOptions? asker = null;
         var (config, errors) = NodeConfig.Load(
-            file, section => EdgeOptions.Read(section, [new("asking", Protocol: null, (name, _) => asker = new(name))]));
+            file, (section, _) => EdgeOptions.Read(section, [new("asking", Protocol: null, (name, _) => asker = new(name))]));
         Assert.Empty(errors);
         using var _ = config;
         await using (await NodeHost.StartAsync(

@@ -61,7 +61,7 @@ public sealed class NewInputTests : IDisposable
 
     public void Dispose() => _made.Dispose();
 
-    private static EdgeOptions Read(YamlMap section) => EdgeOptions.Read(section, Kinds);
+    private static EdgeOptions Read(YamlMap section, string data) => EdgeOptions.Read(section, Kinds, data: data);
 
     /// <summary>The code for a new input: its settings, and the class that runs.</summary>
     private sealed record CountdownOptions(string Name, int From) : InputOptions(Name), IInputFactory

@@ -1,5 +1,6 @@
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 
 namespace Massif.Admin;
@@ -61,6 +62,6 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options) : IBackupF
             .SelectMany(part => Directory.GetFiles(part, "*", SearchOption.AllDirectories))
             .Where(file => !file.EndsWith(".new", StringComparison.Ordinal)) // Not complete yet.
             .Order(StringComparer.Ordinal),
-        .. OfFleet.Select(name => Path.Combine(options.DataDirectory, name)).Where(File.Exists),
+        .. OfFleet.Append(EarlierConditions.FileName).Select(name => Path.Combine(options.DataDirectory, name)).Where(File.Exists),
     ];
 }

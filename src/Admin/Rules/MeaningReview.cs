@@ -4,12 +4,14 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Settings;
 using Massif.RuleFiles;
 using static System.FormattableString;
 
 namespace Massif.Admin;
 
-/// <summary>Lists the rules, outputs and exceptions of a domain that match other events from feature level 4 on.</summary>
+/// <summary>Lists the conditions of a domain that match other events after an upgrade.</summary>
 internal static class MeaningReview
 {
     /// <summary>Returns the lines of the list, which has each reason with the names that it applies to.</summary>
@@ -47,6 +49,23 @@ internal static class MeaningReview
         if (rules.Length > 0 && RuleFile.Parse("rules", rules, errors) is null)
             lines.Add($"All rules keep their present meaning until this is corrected: {errors.Items[0].Explain()}");
         if (outputs is null) lines.Add("The cores did not return the outputs, so their conditions were not checked.");
+        return lines;
+    }
+
+    /// <summary>Returns the lines for the central configurations, whose meaning follows a node's version, not the level.</summary>
+    public static async Task<List<string>> DescribeFleetAsync(DomainSession session, CancellationToken cancel)
+    {
+        if (!session.Domain.Has(Feature.Fleet)) return [];
+        if (await session.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel) is not { } fleet)
+            return ["The cores did not return the central configurations, so their conditions were not checked."];
+        List<string> lines =
+        [
+            .. from one in fleet.InForce()
+               from condition in CentralCheck.ConditionsIn(one.Text).Distinct()
+               from reason in MeaningChanges.AtEdges(condition)
+               select $"In the central configuration of {one.Target}, '{condition}' may match differently, because {reason}.",
+        ];
+        if (lines.Count > 0) lines.Add($"Each keeps its meaning where it ran before release 0.5.0. {EarlierConditions.Remedy}.");
         return lines;
     }
 

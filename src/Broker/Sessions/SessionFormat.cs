@@ -123,9 +123,12 @@ internal static class SessionFormat
         var (since, sinceDirect) = (flags & HasStart) == 0 ? default : (Place.Read(reader), Math.Min(now, reader.ReadInt64()));
         if (TopicFilter.ErrorIn(share + filter) is not null || TopicFilter.ErrorIn(filter) is not null)
             throw new FormatException("Invalid subscription.");
+        // Up to release 0.4.0, gateways accepted a few conditions that only feature level 3 can read.
         var condition = where.Length == 0
             ? null
-            : ContentFilter.Parse(where, filter, PatternBudget.Unlimited(), out var error) ?? throw new FormatException(error);
+            : ContentFilter.Parse(where, filter, PatternBudget.Unlimited(), out var error)
+                ?? ContentFilter.Parse(where, filter, PatternBudget.Unlimited(), out _, Dialect.Typed)
+                ?? throw new FormatException(error);
         var qos = (byte)((flags & ExactlyOnce) != 0 ? 2 : flags & AtLeastOnce);
         var one = new Subscription(filter, qos, (flags & NoLocal) != 0, condition, since, sinceDirect)
         { Id = (uint)id, Share = share, RetainAsPublished = (flags & AsPublished) != 0 };

@@ -63,7 +63,8 @@ internal sealed class ContentFilter
 
     public PatternCost Cost { get; private init; }
 
-    public static ContentFilter? Parse(string text, string topicFilter, PatternBudget budget, out string? error)
+    public static ContentFilter? Parse(
+        string text, string topicFilter, PatternBudget budget, out string? error, Dialect dialect = Dialect.Decoded)
     {
         error = text.Length > LengthMax ? "it is longer than 1,024 characters"
             : topicFilter.StartsWith('$') && topicFilter != Topic.Alarms ? $"of the system topics, only {Topic.Alarms} supports it"
@@ -74,7 +75,7 @@ internal sealed class ContentFilter
         var before = budget.Spent;
         var isValid = topicFilter == Topic.Alarms
             ? AlarmFields.TryParse(text, out alarms, out error, budget: budget)
-            : EventFilter.TryParseLocal(text, out events, out error, budget);
+            : EventFilter.TryParse(text, out events, out error, dialect, budget);
         return isValid ? new(text, events, alarms) { Cost = budget.Since(before) } : null;
     }
 

@@ -43,6 +43,12 @@ public static class MeaningChanges
         return reasons.Distinct();
     }
 
+    /// <summary>Returns the reasons for a condition of an edge or agent. Up to release 0.4.0, level 3's dialect came first there.</summary>
+    public static IEnumerable<string> AtEdges(string condition) =>
+        !EventFilter.TryParse(condition, out _, out _, Dialect.Typed) ? []
+        : EventFilter.TryParse(condition, out _, out var error) ? InEvents(condition)
+        : [$"it is invalid ({error})"];
+
     /// <summary>Returns the reasons for a condition on alarms.</summary>
     public static IEnumerable<string> InAlarms(string condition) =>
         ConditionReader.Read(condition, new AlarmConditions(null, Dialect.Decoded), int.MaxValue).Tree is { } tree

@@ -101,7 +101,7 @@ internal static class CheckConfigCommand
         "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => TeamSettings.Load(path).Errors,
-        _ => [.. CheckNode(path, examples: true, warnings), .. CheckParts(path), .. CheckMembersBeside(path)],
+        _ => [.. CheckNode(path, examples: true, warnings), .. CheckParts(path, warnings), .. CheckMembersBeside(path)],
     };
 
     private static IReadOnlyList<ConfigError> CheckMembers(string path) =>
@@ -111,10 +111,15 @@ internal static class CheckConfigCommand
         Path.Combine(Path.GetDirectoryName(node) ?? "", MemberList.FileName) is var list && File.Exists(list) ? CheckMembers(list) : [];
 
     /// <summary>Checks what a node reports when it runs, but what does not keep it from its start.</summary>
-    private static IEnumerable<ConfigError> CheckParts(string path)
+    private static IEnumerable<ConfigError> CheckParts(string path, HashSet<string> warnings)
     {
         var options = NodeOptions.Load(path, EdgeOptions.Read).Options;
-        if (options?.Edge is EdgeOptions edge) return [.. edge.Parsers.Refused, .. GeoIpFile.LoadAll(edge.GeoIpFiles, path)];
+        if (options?.Edge is EdgeOptions edge)
+        {
+            warnings.UnionWith(FileCheck.WarningsOf(path, edge.Earlier));
+            return [.. edge.Parsers.Refused, .. GeoIpFile.LoadAll(edge.GeoIpFiles, path)];
+        }
+
         if (options?.Core?.Archive is not { } archive) return [];
         var errors = NodeConfig.LoadDomain(options).Domain is { } domain ? ArchiveChannel.Unknown(archive.Channels, domain) : [];
         try

@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Processing.GeoIp;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Processing.Probes;
 
 namespace Massif.Cli;
@@ -45,6 +46,8 @@ internal static partial class FileCheck
                 if (found.Count > 0) continue;
                 parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
                 if (warningOf?.Invoke(path) is { } warning) warnings.Add(warning);
+                if (KindOf(path) == AgentOptions.SendToKey && AgentOptions.Load(path).Options is { } agent)
+                    warnings.UnionWith(WarningsOf(path, agent.Earlier));
                 if (KindOf(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
                     warnings.UnionWith(parser.Warnings.Concat(UnreachedMessages.Of(parser)).Select(one => one.Explain()));
             }
@@ -65,6 +68,10 @@ internal static partial class FileCheck
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
         _ => null,
     };
+
+    /// <summary>Returns the warnings about the conditions in the file of an upgraded edge or agent.</summary>
+    public static IEnumerable<string> WarningsOf(string path, EarlierConditions earlier) =>
+        earlier.Warnings.Select(warning => $"Warning: {path}: {warning}.");
 
     private static IReadOnlyList<ConfigError> CheckGeoIp(string path)
     {

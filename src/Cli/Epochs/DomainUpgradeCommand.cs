@@ -56,6 +56,7 @@ internal static class DomainUpgradeCommand
         if (!domain.Has(Feature.TypedFields) && UntypedRules.Narrowed(rules).ToList() is [_, ..] narrowed)
             session.Say($"Warning: these rules exclude events by a label, and may exclude more afterward: {string.Join(", ", narrowed)}");
         if (!domain.Has(Feature.DecodedValues)) (await MeaningReview.DescribeAsync(session, rules, cancel)).ForEach(session.Show);
+        (await MeaningReview.DescribeFleetAsync(session, cancel)).ForEach(session.Show);
         if (!mayProceed) throw Failure.NotDone();
 
         var (next, notes) = await ArchiveUpgrade.PlanAsync(session, Target, force, cancel);

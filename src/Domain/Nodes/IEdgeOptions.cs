@@ -17,7 +17,9 @@ public interface IEdgeOptions
 }
 
 /// <summary>Reads the section <c>edge</c> of a <c>node.yaml</c>. Mistakes are recorded in the map, and reading continues.</summary>
-public delegate IEdgeOptions EdgeSectionReader(YamlMap section);
+/// <param name="section">The section.</param>
+/// <param name="data">The full path of the data directory.</param>
+public delegate IEdgeOptions EdgeSectionReader(YamlMap section, string data);
 
 /// <summary>An address on which a node listens.</summary>
 /// <param name="Name">Its key in the configuration, such as <c>bus.listen</c>.</param>

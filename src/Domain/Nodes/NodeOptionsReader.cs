@@ -50,7 +50,7 @@ internal static class NodeOptionsReader
             Uplinks = Uplink.Read(map, role),
             HttpListen = http is null ? new(IPAddress.Loopback, 1) : Loopback(http, "listen"),
             MonitorListen = map.MonitorListen(),
-            Edge = edgeSection is null ? null : edge?.Invoke(edgeSection),
+            Edge = edgeSection is null ? null : edge?.Invoke(edgeSection, FullPath("data", "data")),
             Core = core is null ? null : Core(core, FullPath("data", "data"), directory),
             Mqtt = map.Map("mqtt", required: false) is { } mqtt ? MqttOptions.Read(mqtt) : null,
         };

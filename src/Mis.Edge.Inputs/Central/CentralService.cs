@@ -40,6 +40,7 @@ internal sealed partial class CentralService(
     private CentralRevision _wanted = new(0, "");
     private long _revision;
     private string? _error;
+    private EarlierConditions? _earlier; // Those of the stored revision; null if that cannot be read.
     private bool _isKnown; // Whether _wanted was stored or offered.
 
     /// <summary>Gets the directory of an agent's enrollment. It holds the revision, because another one can have another group.</summary>
@@ -47,6 +48,12 @@ internal sealed partial class CentralService(
 
     /// <summary>Gets whether this edge may replace one that had a configuration, for which it must then wait.</summary>
     public bool IsSuccessor { get; init; }
+
+    /// <summary>Gets the conditions of the node that keep their meaning from before an upgrade.</summary>
+    public required EarlierConditions Earlier { get; init; }
+
+    /// <summary>Gets those in the revision with which the node started; null if it could not be read.</summary>
+    public IReadOnlyList<string>? StoredConditions => _earlier?.Kept;
 
     private StateFile Stored => FileIn(Enrollment ?? data);
 
@@ -76,6 +83,7 @@ internal sealed partial class CentralService(
             var bytes = Stored.Read();
             if (bytes is not null)
                 _wanted = CentralRevision.Json.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
+            _earlier = Earlier.Among(CentralCheck.ConditionsIn(_wanted.Text));
             _isKnown = bytes is not null || (Enrollment is null && !IsSuccessor);
             if (!_isKnown)
                 intake.Hold($"inputs paused until {(host.IsEdge ? "the cores have sent the" : FromEdge)} central configuration");
@@ -90,6 +98,7 @@ internal sealed partial class CentralService(
 
         if (intake.HoldReason is { } reason) LogStatus(logger, LogLevel.Warning, reason);
 
+        foreach (var warning in Current.Warnings) ConditionUpgrade.LogWarning(logger, warning);
         slot.Status = new(_revision);
     }
 
@@ -97,7 +106,7 @@ internal sealed partial class CentralService(
     {
         var errors = new ConfigErrors();
         var reader = new CentralReader(host.IsEdge, limits, () => host.LocalParsers, errors); // Most agents never load the parsers.
-        return reader.Read(Invariant($"revision {_wanted.Number}"), _wanted.Text)
+        return reader.Read(Invariant($"revision {_wanted.Number}"), _wanted.Text, _earlier ?? Earlier)
             ?? throw new InvalidDataException(string.Join("; ", errors.Items.Select(error => error.Explain())));
     }
 
@@ -180,6 +189,7 @@ internal sealed partial class CentralService(
         var text = "central configuration: " + (_revision == 0 ? "none is active" : Invariant($"revision {_revision} is active"));
         if (error is not null) text += _error is null ? $", but {error}" : Invariant($"; revision {_wanted.Number} was rejected: {error}");
         LogStatus(logger, error is null ? LogLevel.Information : LogLevel.Warning, text);
+        foreach (var warning in Current.Warnings) ConditionUpgrade.LogWarning(logger, warning);
         await intake.CallAsync(now => host.Report(text, error is not null, now), cancel);
         slot.Status = status;
     }

@@ -36,10 +36,12 @@ public static class PipelineSteps
     ];
 
     /// <summary>Reads the list <c>pipeline</c> of a section; empty if there is none.</summary>
-    public static IReadOnlyList<StepOptions> Read(YamlMap section) => Read(section, [], AnonymiseStep.ReadKey);
+    public static IReadOnlyList<StepOptions> Read(YamlMap section, EarlierConditions? earlier = null) =>
+        Read(section, [], AnonymiseStep.ReadKey, earlier ?? EarlierConditions.None);
 
     /// <summary>Reads steps that follow the local ones, and share the room for labels and tags with them.</summary>
-    internal static IReadOnlyList<StepOptions> Read(YamlMap section, IReadOnlyList<StepOptions> local, Func<YamlMap, Pseudonyms?> key)
+    internal static IReadOnlyList<StepOptions> Read(
+        YamlMap section, IReadOnlyList<StepOptions> local, Func<YamlMap, Pseudonyms?> key, EarlierConditions earlier)
     {
         var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
         var before = local.Select(step => step.Create()).ToList();
@@ -47,14 +49,14 @@ public static class PipelineSteps
         var budget = new PatternBudget(PatternCost.OfQuery);
         foreach (var entry in section.Maps("pipeline", 0, StepsMax))
         {
-            if (ReadStep(entry, key, budget) is not { } step) continue;
+            if (ReadStep(entry, key, budget, earlier) is not { } step) continue;
             if (step.Kind == LabelStep.Key && before.OfType<LabelStep>().Any(((LabelStep)step.Create()).Overwrites))
                 entry.Error(step.Kind, "cannot change a label that a local step sets");
             // Only steps add words. With a misspelt one, "keep" would drop every event.
             foreach (var word in step.If?.Tags.Except(tags) ?? []) entry.Error("if", $"no earlier step adds the tag '{word}'");
             if (step.Kind == TagStep.Key) tags.UnionWith(((TagStep)step.Create()).Words);
             if (step.Kind == GeoIpStep.Key && hasGeoIp) entry.Error(step.Kind, "occurs twice; list all files in one step");
-            if (step.Kind == GeoIpStep.Key && steps.Exists(earlier => earlier.Kind == Anonymise))
+            if (step.Kind == GeoIpStep.Key && steps.Exists(one => one.Kind == Anonymise))
                 entry.Error(step.Kind, "must come before anonymise, because it needs the real addresses");
             hasGeoIp |= step.Kind == GeoIpStep.Key;
             // Otherwise a sender could erase its country by choosing the country code as its user name.
@@ -75,7 +77,7 @@ public static class PipelineSteps
     public static IReadOnlyList<GeoIpFile> GeoIpFilesOf(IEnumerable<StepOptions> steps) =>
         steps.FirstOrDefault(step => step.Kind == GeoIpStep.Key)?.Create() is GeoIpStep found ? found.Files : [];
 
-    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key, PatternBudget budget)
+    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key, PatternBudget budget, EarlierConditions earlier)
     {
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
@@ -85,7 +87,7 @@ public static class PipelineSteps
             return null;
         }
 
-        var condition = entry.Has("if") ? ReadCondition(entry, budget) : null;
+        var condition = entry.Has("if") ? ReadCondition(entry, budget, earlier) : null;
         var create = kind.Key == Anonymise ? AnonymiseStep.Read(entry, key) : kind.Read(entry);
         entry.Know(map => map.Text("if", ""));
         var detail = entry.Has("on_demand") ? entry.Name("on_demand") : null;
@@ -97,11 +99,11 @@ public static class PipelineSteps
         return new(kind.Key, condition, create) { Channel = channel, OnDemand = detail };
     }
 
-    private static EventFilter? ReadCondition(YamlMap entry, PatternBudget budget)
+    private static EventFilter? ReadCondition(YamlMap entry, PatternBudget budget, EarlierConditions earlier)
     {
         var text = entry.Text("if");
         if (text.Length == 0) return null;
-        if (EventFilter.TryParseLocal(text, out var condition, out var error, budget)) return condition;
+        if (earlier.TryParse(text, budget, out var condition, out var error)) return condition;
         entry.Error("if", error);
         return null;
     }

@@ -35,12 +35,13 @@ public static class ProbeFile
     /// <param name="text">The text.</param>
     /// <param name="errors">Gets the mistakes.</param>
     public static ProbeOfFile? Parse(string file, string text, ConfigErrors errors) =>
-        Read(YamlDocument.Parse(file, text, errors), errors);
+        Read(YamlDocument.Parse(file, text, errors), errors, EarlierConditions.None);
 
     /// <summary>Reads a file.</summary>
-    public static ProbeOfFile? Load(string path, ConfigErrors errors) => Read(YamlDocument.Load(path, errors), errors);
+    public static ProbeOfFile? Load(string path, ConfigErrors errors, EarlierConditions? earlier = null) =>
+        Read(YamlDocument.Load(path, errors), errors, earlier ?? EarlierConditions.None);
 
-    private static ProbeOfFile? Read(YamlMap? root, ConfigErrors errors)
+    private static ProbeOfFile? Read(YamlMap? root, ConfigErrors errors, EarlierConditions earlier)
     {
         if (root is null) return null;
         var before = errors.Count;
@@ -51,7 +52,7 @@ public static class ProbeFile
         var key = EventKey.ReadFields(root);
         if (key.Length == 0 && !root.Has("key")) root.Error("key", "is missing: list the fields that identify a sequence of events");
         var suppress = root.Integer("suppress_seconds", 0, SecondsMax, 60);
-        var (events, conditions) = ReadEvents(root);
+        var (events, conditions) = ReadEvents(root, earlier);
         var states = ReadStates(root, events);
         var examples = root.Maps("examples", 1, ExamplesMax).Select(ProbeExample.Read).ToList();
         root.End();
@@ -70,7 +71,7 @@ public static class ProbeFile
         return new(root.File, probe, examples);
     }
 
-    private static (List<string> Names, List<EventFilter> Conditions) ReadEvents(YamlMap root)
+    private static (List<string> Names, List<EventFilter> Conditions) ReadEvents(YamlMap root, EarlierConditions earlier)
     {
         var (names, conditions) = (new List<string>(), new List<EventFilter>());
         if (root.Map("events") is not { } section) return (names, conditions);
@@ -82,7 +83,7 @@ public static class ProbeFile
             names.Add(name); // Also if its condition is wrong, so that states do not report it as unknown.
             var text = section.Text(name);
             if (text.Length == 0) continue;
-            if (EventFilter.TryParseLocal(text, out var condition, out var error, budget)) conditions.Add(condition);
+            if (earlier.TryParse(text, budget, out var condition, out var error)) conditions.Add(condition);
             else section.Error(name, error);
         }
 

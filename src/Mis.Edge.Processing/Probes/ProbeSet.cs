@@ -1,6 +1,7 @@
 using Massif.Configuration;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Pipeline;
 
 namespace Massif.Mis.Edge.Processing.Probes;
 
@@ -18,7 +19,8 @@ public static class ProbeSet
     /// <summary>Reads the list <c>probes</c> of a section: names, <c>all</c>, and directories, which have a slash.</summary>
     /// <param name="section">The section.</param>
     /// <param name="parsers">The parsers of the edge, with which the examples are checked; null for those of the program.</param>
-    public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, ParserSet? parsers)
+    /// <param name="earlier">Those of an upgraded node.</param>
+    public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, ParserSet? parsers, EarlierConditions? earlier = null)
     {
         var (probes, own, errors) = (new List<ProbeOfFile>(), new List<ProbeOfFile>(), new ConfigErrors());
         foreach (var item in section.List("probes", 0, ItemsMax))
@@ -30,7 +32,7 @@ public static class ProbeSet
             }
 
             var isDirectory = text.Contains('/', StringComparison.Ordinal);
-            var found = isDirectory ? Load(DirectoryOf(section, text), errors)
+            var found = isDirectory ? Load(DirectoryOf(section, text), errors, earlier)
                 : text == All ? Standard
                 : [.. Standard.Where(one => one.Probe.Name.Text == text)];
             if (found is [])
@@ -73,13 +75,13 @@ public static class ProbeSet
         Path.Combine(Path.GetDirectoryName(Path.GetFullPath(section.File)) ?? "", text);
 
     /// <summary>Reads the files <c>*.yaml</c> of a directory. Null if there is a mistake.</summary>
-    private static List<ProbeOfFile>? Load(string directory, ConfigErrors errors)
+    private static List<ProbeOfFile>? Load(string directory, ConfigErrors errors, EarlierConditions? earlier)
     {
         var before = errors.Count;
         try
         {
             var paths = Directory.GetFiles(directory, "*.yaml").Order(StringComparer.Ordinal);
-            var probes = paths.Select(path => ProbeFile.Load(path, errors)).OfType<ProbeOfFile>().ToList();
+            var probes = paths.Select(path => ProbeFile.Load(path, errors, earlier)).OfType<ProbeOfFile>().ToList();
             if (probes.Count == 0 && errors.Count == before) errors.Add(directory, 0, "", "contains no *.yaml files");
             return errors.Count > before ? null : probes;
         }

@@ -17,6 +17,12 @@ public static class CentralCheck
     /// <summary>Returns the errors that any node of the target would find.</summary>
     public static IReadOnlyList<ConfigError> Validate(string target, string file, string text) => Read(target, file, text).Errors;
 
+    /// <summary>Returns the conditions of the steps, even if the text has errors.</summary>
+    public static IEnumerable<string> ConditionsIn(string text) =>
+        from step in YamlDocument.Parse("", text.TrimStart('\uFEFF'), new())?.Maps("pipeline", 0, PipelineSteps.StepsMax) ?? []
+        where step.Has("if")
+        select step.Text("if");
+
     /// <summary>Describes the event of each line, as if the first file input had read them all at once. Pseudonyms are examples.</summary>
     public static IReadOnlyList<string> Preview(string target, string text, IReadOnlyList<string> lines)
     {

@@ -8,7 +8,11 @@ namespace Massif.Mis.Edge.Settings;
 
 /// <summary>A central configuration. The key of an input changes exactly when its settings do.</summary>
 internal sealed record CentralDocument(
-    IReadOnlyDictionary<string, InputOptions> Inputs, IReadOnlyList<ParserOfFile> Parsers, IReadOnlyList<StepOptions> Steps);
+    IReadOnlyDictionary<string, InputOptions> Inputs, IReadOnlyList<ParserOfFile> Parsers, IReadOnlyList<StepOptions> Steps)
+{
+    /// <summary>Gets a warning for each condition that keeps an earlier meaning.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}
 
 /// <summary>Reads a central configuration; away from the node, without limits.</summary>
 /// <remarks>The readers of inputs and steps open the files that they are given, so they get only entries with the keys below.</remarks>
@@ -44,18 +48,22 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
     };
 
     /// <summary>Returns null after adding errors.</summary>
-    public CentralDocument? Read(string file, string text)
+    public CentralDocument? Read(string file, string text, EarlierConditions? ofNode = null)
     {
+        var earlier = ofNode?.Among(CentralCheck.ConditionsIn(text)) ?? EarlierConditions.None;
         text = text.Length == 0 ? "{}" : text.TrimStart('\uFEFF');
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         foreach (var step in root.Maps("pipeline", 0, PipelineSteps.StepsMax))
             Allow(step, "if drop keep sample limit aggregate anonymise" + (isEdge ? " tag label" : ""));
-        var steps = errors.None ? PipelineSteps.Read(root, limits?.Steps ?? [], KeyFor) : [];
+        var steps = errors.None ? PipelineSteps.Read(root, limits?.Steps ?? [], KeyFor, earlier) : [];
         InputOptions.RefuseBypass(root, steps, limits?.Inputs ?? []);
         var document = new CentralDocument(
             root.Map("inputs", required: false) is { } inputs ? ReadInputs(inputs) : [],
             root.Map("parsers", required: false) is { } parsers ? ReadParsers(parsers, text.Split('\n')) : [],
-            [.. steps.Select((step, index) => step with { Setting = Invariant($"central-{index + 1}") })]);
+            [.. steps.Select((step, index) => step with { Setting = Invariant($"central-{index + 1}") })])
+        {
+            Warnings = [.. earlier.Warnings.Select(warning => $"central configuration: {warning}")],
+        };
         root.End();
         return errors.None ? document : null;
     }

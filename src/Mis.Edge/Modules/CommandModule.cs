@@ -37,6 +37,7 @@ public sealed class CommandModule : EdgeModule
             IsOwn = command => !OnDemand.IsForAgents(command),
             OnDemand = new(options.Inputs, options.Pipeline),
             Sources = sources,
+            Earlier = options.Earlier,
             AddressesMax = source.Machine is null ? EdgeAddress.Max : EdgeAddress.Max / 2,
         };
         Host = new(options.Commands, own, enforcement, now);

@@ -68,9 +68,6 @@ public sealed class PatternBudget(PatternCost limit, PatternCost spent = default
     /// <summary>Returns a budget for conditions that were accepted earlier, or that must be treated as an earlier release did.</summary>
     public static PatternBudget Unlimited() => new(new(long.MaxValue, long.MaxValue));
 
-    /// <summary>Returns a budget with the same limit and spending, for a trial.</summary>
-    internal PatternBudget Copy() => new(limit, Spent) { HasFuel = HasFuel };
-
     /// <summary>Returns what was spent after an earlier value of <see cref="Spent"/>.</summary>
     public PatternCost Since(PatternCost before) => new(Spent.Bytes - before.Bytes, Spent.StepsPerByte - before.StepsPerByte);
 

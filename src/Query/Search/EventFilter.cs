@@ -49,15 +49,6 @@ public sealed class EventFilter
         Dialect dialect = Dialect.Decoded, PatternBudget? budget = null) =>
         TryParse(text, FieldTests.Maker.At(dialect), budget ?? new(PatternCost.OfQuery), out filter, out error);
 
-    /// <summary>Reads a filter of an edge or a subscription, in the earliest dialect with types that accepts it.</summary>
-    /// <remarks>These drop events, and an upgrade cannot list them first, so each keeps the meaning that release 0.3.0 gave it.</remarks>
-    public static bool TryParseLocal(
-        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, PatternBudget budget)
-    {
-        var isReleased = TryParse(text, out _, out _, Dialect.Typed, budget.Copy());
-        return TryParse(text, out filter, out error, isReleased ? Dialect.Typed : Dialect.Decoded, budget);
-    }
-
     /// <summary>Reads the condition of a search, which may also test <see cref="EventField.Late"/>.</summary>
     public static bool TryParseSearch(
         string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error,

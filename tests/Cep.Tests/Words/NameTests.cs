@@ -1,5 +1,4 @@
 using Massif.Cep.Level3;
-using Massif.Events;
 using Massif.Query;
 using static Massif.Cep.Tests.SampleEvents;
 
@@ -93,16 +92,6 @@ public sealed class NameTests
     {
         var rules = RuleSet.Of(TestBatches.Rule(1) with { Where = "login", Key = ["user"] });
         Assert.Equal("sam", Assert.Single(AlarmsOf(rules, Of("login", "user.name=sam", "user=other"))).Key[0].Value);
-    }
-
-    [Theory]
-    [InlineData("labels.ref == \"\"", false)]
-    [InlineData("ref == \"\"", true)]
-    public void The_filter_of_an_edge_keeps_its_released_meaning(string condition, bool holds)
-    {
-        Assert.True(EventFilter.TryParseLocal(condition, out var filter, out var error, PatternBudget.Unlimited()), error);
-        Assert.True(BatchReader.TryOpen(Of("x"), out var batch, out _));
-        Assert.Equal(holds, filter.Holds(batch[0]));
     }
 
     [Fact]

@@ -15,6 +15,22 @@ public sealed class PipelineCommandTests : IDisposable
         _node = _directory["domain/nodes/edge1/node.yaml"];
     }
 
+    [Theory]
+    [InlineData("node.yaml")]
+    [InlineData("agent.yaml")]
+    public async Task The_check_of_an_upgraded_node_names_the_conditions_that_keep_their_meaning(string name)
+    {
+        const string Steps = "pipeline: [{drop: a, if: 'user.name == \"\"'}]\n";
+        var file = _directory[$"domain/nodes/edge1/{name}"];
+        File.AppendAllText(file, file == _node ? $"  {Steps}" : $"send_to: localhost:2514\nfleet: {{}}\n{Steps}");
+        Assert.DoesNotContain("keeps its meaning", (await InProcess.RunAsync("check-config", file)).Error, StringComparison.Ordinal);
+
+        Directory.CreateDirectory(_directory["domain/nodes/edge1/data/sources"]);
+        var result = await InProcess.RunAsync("check-config", file);
+        Assert.Equal(0, result.Code);
+        Assert.Matches("keeps its meaning.*missing field.*parentheses", result.Error);
+    }
+
     [Fact]
     public async Task A_preview_shows_what_each_step_does_with_real_lines()
     {

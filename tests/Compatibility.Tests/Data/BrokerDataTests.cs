@@ -33,6 +33,17 @@ public sealed class BrokerDataTests
         for (; store.Logs[Lane.Bulk].Find(cursor, ref address) is { } block; cursor = block.End)
             queued.AddRange(block.Messages.Select(message => Encoding.UTF8.GetString(block.PayloadOf(message).Span)));
         Assert.Equal(Corpus.Lines(release, "messages.txt"), queued);
+
+        // That release could also have stored a subscription whose condition is invalid today.
+        var (where, stored) = ($"user.name IN ({string.Join(", ", Enumerable.Repeat("\"a*\"", 65))})", session.Saved!);
+        Assert.Null(ContentFilter.Parse(where, "events", Query.PatternBudget.Unlimited(), out _));
+        using var data = new MemoryStream();
+        using var writer = new BinaryWriter(data);
+        writer.Write([.. stored.Data.Span, (byte)0]);
+        writer.Write("events");
+        writer.Write(where);
+        var loaded = SessionFormat.Read(stored with { Data = data.ToArray() }, context, store);
+        Assert.Contains(loaded!.Subscriptions.All, one => one.Where?.Text == where);
     }
 
     [Theory]

@@ -60,6 +60,12 @@ public sealed partial class DomainTests
         foreach (var node in nodes.Append("dom/partners/edge1").Append("dom/clients/console1"))
             StoreList.AssertDeclared(Path.GetFileName(node)[..^1], $"{node}/data");
         StoreList.AssertDeclared("agent", "agent/data");
+        if (!File.Exists("enrolled/agent.yaml")) return;
+
+        const string Changed = "process.name == CRON";
+        Assert.Equal($"[\"{Changed}\"]", await File.ReadAllTextAsync("enrolled/data/earlier-conditions.json"));
+        var (_, plan, _) = await RecordedDomain.RunAsync("domain", "upgrade", "--dry-run", "--domain", "dom");
+        Assert.Contains($"group/web, '{Changed}' may match differently", plan, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -240,6 +240,35 @@ public sealed class CentralNodeTests : IDisposable
             Assert.Contains("is full", SlotOf(agent).Status!.Error, StringComparison.Ordinal);
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_upgraded_edge_drops_more_only_after_the_condition_is_edited(bool isCentral)
+    {
+        const string Wildcard = "user.name=\"a*\"";
+        var list = Path.Combine(Path.GetDirectoryName(_made.Node("edge1"))!, "data", Processing.Pipeline.EarlierConditions.FileName);
+        await RunWithAsync(Wildcard, "a-new", isEarlier: false);
+        File.Delete(list); // Earlier releases wrote none.
+        await RunWithAsync(Wildcard, "a-upgraded", isEarlier: true);
+        await RunWithAsync(Wildcard, "a-restarted", isEarlier: true);
+        await RunWithAsync($"({Wildcard})", "a-accepted", isEarlier: false);
+        await RunWithAsync(Wildcard, "a-later", isEarlier: false);
+        Assert.Equal(["a-upgraded", "a-restarted"], Messages(one => one.Dataset == "door"));
+
+        async Task RunWithAsync(string condition, string user, bool isEarlier)
+        {
+            var steps = $"pipeline: [{{drop: a, if: '{condition}'}}]";
+            await using var node = await StartAsync($"fleet: {{ports: [{_port}], parsing: true}}", isCentral ? "" : steps);
+            var revision = SlotOf(_edge).Status!.Revision + 1;
+            await SetAsync(revision, $"{CentralReaderTests.Door}inputs: {{{Listener}}}\n{(isCentral ? steps : "")}");
+            using var sender = new TcpClient();
+            await sender.ConnectAsync(OwnAddress.Value, _port);
+            await sender.GetStream().WriteAsync(Encoding.ASCII.GetBytes(Line(user)));
+            await CountAsync("events_total{listener=\"net\"}", 1);
+            Assert.Equal(isEarlier, Warning(_edge)?.Contains("keeps its meaning", StringComparison.Ordinal) == true);
+        }
+    }
+
     [Fact]
     public async Task A_line_that_names_the_agent_does_not_skip_central_steps()
     {
@@ -304,6 +333,9 @@ public sealed class CentralNodeTests : IDisposable
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     private static extern NodeHealth Health(AgentNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    private static extern string? Warning(EdgeNode node);
 
     private static async Task RunAsync(AgentOptions options, Func<AgentNode, Task> test)
     {

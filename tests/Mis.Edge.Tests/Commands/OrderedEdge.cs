@@ -6,6 +6,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Pipeline;
 using Massif.Reb.Kernel;
@@ -27,8 +28,8 @@ internal sealed class OrderedEdge : IDisposable
     private readonly PairwiseKeys _keys;
     private readonly FakeLinks _links = new FakeLinks().With([TestDomain.Index("core1")]);
     private readonly HashSet<ulong> _read = [];
-    private readonly EdgeOptions _options;
     private readonly IEnforcement? _enforcement;
+    private EdgeOptions _options;
     private HostDisk _disk = new();
     private CommandState _state = CommandState.Empty;
     private ulong _envelope;
@@ -104,8 +105,9 @@ internal sealed class OrderedEdge : IDisposable
         Host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("relay1"))), Now);
     }
 
-    public void Restart()
+    public void Restart(EarlierConditions? earlier = null)
     {
+        _options = _options with { Earlier = earlier ?? EarlierConditions.None };
         Pass(5);
         _disk = _disk.Reopened();
         Host = Open();

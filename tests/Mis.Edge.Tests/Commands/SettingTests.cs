@@ -1,6 +1,7 @@
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;
@@ -54,6 +55,23 @@ public sealed class SettingTests : IDisposable
         Assert.Equal(["configuration_changed", "command", "loss"], events.Select(one => one.Action));
         Assert.Equal(1, _edge.DroppedBy("filter"));
         Assert.True(_edge.Host.TryTakeDurable(out _));
+    }
+
+    [Fact]
+    public void Only_a_filter_that_was_stored_before_the_upgrade_keeps_its_meaning()
+    {
+        using var data = new TemporaryDirectory();
+        File.WriteAllText(data[".lock"], "");
+        _edge.Order(CommandKind.Set, EdgeSetting.Filter, "user.name == \"\"");
+        _edge.Restart(EarlierConditions.Load(Path.GetDirectoryName(data[".lock"])!));
+        _edge.Pass(0);
+        _edge.Send("<13>Nov 14 22:13:20 web1 app: kept");
+        Assert.Contains(_edge.Messages(), message => message.Contains("keeps its meaning", StringComparison.Ordinal));
+        Assert.Equal(0, _edge.DroppedBy("filter"));
+
+        _edge.Order(CommandKind.Set, EdgeSetting.Filter, "source.user.name == \"\"");
+        _edge.Send("<13>Nov 14 22:13:20 web1 app: dropped");
+        Assert.Equal(1, _edge.DroppedBy("filter"));
     }
 
     [Fact]
