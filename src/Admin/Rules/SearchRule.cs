@@ -25,7 +25,7 @@ internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<str
     public static SearchRule From(string typed)
     {
         var query = UserQuery.Parse(typed, Advice);
-        if (query.StrictError is { } error) return new(null, $"The query is invalid: {error}", []);
+        if (query.Error is { } error) return new(null, $"The query is invalid: {error}", []);
         if (query.SubsearchColumns is not null) return new(null, "A rule cannot run a subsearch. Use an indicator list instead.", []);
         try
         {

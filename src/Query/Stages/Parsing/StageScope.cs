@@ -32,6 +32,15 @@ internal sealed record StageColumn(string Name, int Slot, string Role = "value")
 /// <summary>Steps that handle one row at a time and may drop it, and the collector that takes the rest.</summary>
 internal sealed record StagePhase(Predicate<StageRow>[] Steps, Func<long, RowCollector> Create, string Title, RowOrder? Order);
 
+/// <summary>An expression as it was written. Only the admission of a new text reads it.</summary>
+/// <param name="Tree">Its syntax tree; null for a condition that is valid only as a filter.</param>
+/// <param name="Start">Its offset.</param>
+/// <param name="End">The offset after it.</param>
+/// <param name="Columns">The names of the columns before it.</param>
+/// <param name="HasEvents">Whether rows have the fields of their event too.</param>
+/// <param name="IsFilter">Whether it was bound as a filter.</param>
+internal sealed record WrittenExpression(Node? Tree, int Start, int End, string[] Columns, bool HasEvents, bool IsFilter);
+
 /// <summary>What the stages so far have made of the rows, while they are being parsed.</summary>
 internal sealed class StageScope(StageContext context)
 {
@@ -78,6 +87,8 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets the syntax trees of the <c>where</c> stages, as they were bound.</summary>
     public List<Node> Conditions { get; } = [];
 
+    public List<WrittenExpression> Written { get; } = [];
+
     /// <summary>Gets the full name of the field that each slot aggregates; empty for a count of events.</summary>
     public Dictionary<int, string> Aggregated { get; } = [];
 
@@ -113,6 +124,10 @@ internal sealed class StageScope(StageContext context)
     public int? ExpansionSlot { get; set; }
 
     public bool HasRelativeTimes { get; set; }
+
+    /// <summary>Adds to <see cref="Written"/>.</summary>
+    public void Note(Node? tree, int start, int end, bool isFilter = false) =>
+        Written.Add(new(tree, start, end, [.. Columns.Select(column => column.Name)], HasEvents, isFilter));
 
     /// <summary>Returns whether a name is a column, or certainly meant as a field.</summary>
     public bool Knows(string name) => FindColumn(name) is not null || EventInputs.IsField(name);

@@ -14,7 +14,8 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         var parser = new ExpressionParser(input, scope);
         try
         {
-            var condition = ReadExpression(parser, start);
+            var condition = ReadExpression(parser, start, out var tree);
+            scope.Note(tree, start, end, isFilter: filter is not null && !parser.HasComputed);
             if (filter is null || parser.HasComputed)
             {
                 scope.Conditions.AddRange(parser.Tests);
@@ -25,6 +26,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         catch (PredicateException invalid) when (filter is not null && !IsAfterComputation(invalid, parser))
         {
             input.At = end;
+            scope.Note(null, start, end, isFilter: true);
             scope.CountExpressions(filter.Sources.Sum(source => source.AsSpan().Count(" matches ")), start);
         }
 
@@ -54,10 +56,9 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
     private bool IsAfterComputation(PredicateException invalid, ExpressionParser parser) => parser.ComputedAt is { } computed
         && (invalid.Error.Column > computed || !input.Source.AsSpan(invalid.Error.Column - 1).StartsWith("labels "));
 
-    private Operand ReadExpression(ExpressionParser parser, int start)
+    private Operand ReadExpression(ExpressionParser parser, int start, out Node tree)
     {
         var binder = new ExpressionBinder(scope);
-        Node tree;
         try
         {
             tree = parser.ReadAny();
