@@ -78,7 +78,7 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
         if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", WordRole.Text), $"stages are not accepted here. {instead}");
         var query = ParseFilter(typed[..pipe], advice, moment) with { Filter = typed[..pipe].TrimEnd(), Moment = moment };
         if (query.Error is not null) return query;
-        if (!StagePlan.TryParse(typed, new(), out var plan, out var error, pipe))
+        if (!StagePlan.TryParse(typed, new() { IsExact = true }, out var plan, out var error, pipe))
             return new(null, $"{error.TrimEnd('.')}.{AdviceOnLookups(typed)}", []);
         if (QueryAdmission.Admit(typed, advice.Use).Error is { } doubt) return new(null, $"{doubt}.", []);
         return query with

@@ -13,6 +13,12 @@ public sealed record StageContext(long? Now = 0, long Span = 3_600)
     /// <summary>Gets what the stages mean.</summary>
     public Dialect Dialect { get; init; } = Dialect.Decoded;
 
+    /// <summary>Gets whether the stages have the results of feature level 5.</summary>
+    public bool IsExact { get; init; }
+
+    /// <summary>Gets the time in which a <c>timechart</c> has all intervals; null for that of its rows. Only a merge reads it.</summary>
+    public (long Since, long Until)? Range { get; init; }
+
     /// <summary>Gets the time zone of days, weeks and times without one. It is UTC before <see cref="Dialect.Decoded"/>.</summary>
     public ZoneOffsets Zone { get; init; } = ZoneOffsets.Utc;
 
@@ -87,6 +93,9 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets the syntax trees of the <c>where</c> stages, as they were bound.</summary>
     public List<Node> Conditions { get; } = [];
 
+    /// <summary>Gets the fields whose absence is a group of its own, as it is for the optional keys of a rule.</summary>
+    public IReadOnlyList<string> OptionalKeys { get; init; } = [];
+
     public List<WrittenExpression> Written { get; } = [];
 
     /// <summary>Gets the full name of the field that each slot aggregates; empty for a count of events.</summary>
@@ -141,6 +150,9 @@ internal sealed class StageScope(StageContext context)
 
     /// <summary>Returns whether a resolved name has the values of the event's field, perhaps as a group's.</summary>
     public bool IsOfEvent(string name) => FindColumn(name) is not { } column || _inputSlots.GetValueOrDefault(name) == column.Slot;
+
+    /// <summary>Returns whether a slot has a field of the event.</summary>
+    public bool IsInput(int slot) => _inputSlots.ContainsValue(slot);
 
     /// <inheritdoc cref="StagePlan.SourceOf"/>
     public string? SourceOf(string column) => Columns.Find(one => one.Name == column) is { Slot: var slot }

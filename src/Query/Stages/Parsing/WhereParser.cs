@@ -46,7 +46,10 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         if (scope.Context.Dialect >= Dialect.Decoded && PosixClasses.WarningFor(text) is not null) return null; // Filters lack them.
         var rules = UserSearch.RulesOf(scope.Context.Dialect) with { HasShortNames = false, Moment = StageTimes.MomentOf(scope.Context) };
         if (UserSearch.WordsOf(text, rules) is not [_, ..] words || words.Any(word => word.Role == WordRole.Text)) return null;
-        if (EventFilter.Of(UserSearch.Read(text, rules), rules.Dialect) is not { } filter) return null;
+        var read = UserSearch.Read(text, rules);
+        if (scope.Context.IsExact && read.Tree is { } tree && tree.Descendants().OfType<TestNode>().Any(StageFilter.NeedsValue))
+            read = UserSearch.Read(StageFilter.RequireValues(tree).ToString(), rules);
+        if (EventFilter.Of(read, rules.Dialect) is not { } filter) return null;
         var readsEvent = filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name));
         var comparesFullText = filter.Fields.Any(SearchTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal);
         return readsEvent && !comparesFullText ? filter : null;
