@@ -63,10 +63,10 @@ public sealed class SettingTests : IDisposable
         using var data = new TemporaryDirectory();
         File.WriteAllText(data[".lock"], "");
         _edge.Order(CommandKind.Set, EdgeSetting.Filter, "user.name == \"\"");
-        _edge.Restart(EarlierConditions.Load(Path.GetDirectoryName(data[".lock"])!));
+        _edge.Restart(EarlierConditions.Load(data.Path));
         _edge.Pass(0);
         _edge.Send("<13>Nov 14 22:13:20 web1 app: kept");
-        Assert.Contains(_edge.Messages(), message => message.Contains("keeps its meaning", StringComparison.Ordinal));
+        Assert.Single(_edge.Host.Modules.Commands.Host.Settings.Earlier.Kept);
         Assert.Equal(0, _edge.DroppedBy("filter"));
 
         _edge.Order(CommandKind.Set, EdgeSetting.Filter, "source.user.name == \"\"");
