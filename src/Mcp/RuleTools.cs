@@ -3,7 +3,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.RuleLanguages;
 
 namespace Massif.Mcp;

@@ -9,7 +9,6 @@ using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Preparation;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Events;
-using Massif.Query;
 
 namespace Massif.Cep.Tests;
 

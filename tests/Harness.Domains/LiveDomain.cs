@@ -13,7 +13,6 @@ using Massif.Mis.Edge;
 using Massif.Mis.Edge.Settings;
 using Massif.Outputs.Gateway;
 using Massif.Provisioning;
-using Massif.Query;
 using Massif.Reb.Overlay;
 using Massif.Storage;
 using Massif.Telemetry;

@@ -7,7 +7,6 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Probes;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

@@ -3,7 +3,6 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Tests.Preparation;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Detection;

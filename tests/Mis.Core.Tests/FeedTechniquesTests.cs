@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Query;
 
 namespace Massif.Mis.Core.Tests;
 

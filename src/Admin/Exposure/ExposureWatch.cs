@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
 using Massif.Analysis.Exposure;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Analysis.Rori;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;

@@ -1,5 +1,4 @@
 using Massif.Events;
-using Massif.Query;
 
 namespace Massif.Cep;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;

@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 
 namespace Massif.Cli;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text;
 using Massif.Admin;
 using Massif.Cep;
-using Massif.Query;
 
 namespace Massif.Cli;
 

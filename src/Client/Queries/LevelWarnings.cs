@@ -1,4 +1,3 @@
-using Massif.Cep.Lint;
 using Massif.Domain;
 using Massif.Query;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.Cep.Lint;
 using Massif.Client.Queries.Foreign;
 using Massif.Query;
 using Massif.Query.Admission;

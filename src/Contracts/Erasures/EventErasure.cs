@@ -95,7 +95,9 @@ public sealed record EventErasure(string Reason, IReadOnlyList<ErasedEvents> Bat
         {
             return new(written!.Reason, batches)
             {
-                Quotes = more?.Quotes, IsRepeated = more?.Repeated == true, NamesSource = more?.NamesSource == true,
+                Quotes = more?.Quotes,
+                IsRepeated = more?.Repeated == true,
+                NamesSource = more?.NamesSource == true,
             };
         }
 

@@ -5,7 +5,6 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Ledger;
-using Massif.Query;
 using Massif.Replicated.Erasures;
 using static System.FormattableString;
 

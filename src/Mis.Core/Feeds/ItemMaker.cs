@@ -1,7 +1,6 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;

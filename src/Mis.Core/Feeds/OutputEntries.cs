@@ -3,7 +3,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Erasures;

@@ -6,7 +6,6 @@ using Massif.Domain;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Feeds;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;

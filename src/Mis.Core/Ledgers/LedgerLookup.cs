@@ -7,7 +7,6 @@ using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
-using Massif.Query;
 
 namespace Massif.Mis.Core;
 

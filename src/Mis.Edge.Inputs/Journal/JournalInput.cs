@@ -184,7 +184,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         if (error.Length > 0 && error != _hint) LogHint(context.Logger, options.Name, Program, _hint = error);
     }
 
-    private async Task<bool> TakeAllAsync(Stream stream, Func<JournalEntry, ValueTask<bool>> take)
+    private static async Task<bool> TakeAllAsync(Stream stream, Func<JournalEntry, ValueTask<bool>> take)
     {
         var export = new JournalExport(LongEnvelopes.BytesMax);
         var buffer = new byte[BufferBytes];

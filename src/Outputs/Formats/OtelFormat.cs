@@ -6,7 +6,6 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Query;
 
 namespace Massif.Outputs.Formats;
 

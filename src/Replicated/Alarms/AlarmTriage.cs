@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;

@@ -3,7 +3,6 @@ using System.Buffers.Binary;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

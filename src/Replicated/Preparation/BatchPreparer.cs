@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
-using Massif.Query;
 using Massif.Replicated.Formats;
 
 namespace Massif.Replicated.Preparation;

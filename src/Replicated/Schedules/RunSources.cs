@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Cep.Schedules;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Query.Intel;
 using Massif.Query.Stages;
 using Massif.Replicated.Alarms;

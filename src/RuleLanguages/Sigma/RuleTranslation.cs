@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Cep;
-using Massif.Query;
 using Massif.RuleLanguages.Sigma.Model;
 using Massif.RuleLanguages.Sigma.Pipelines;
 using Massif.RuleLanguages.Sigma.Writing;

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Massif.Cep;
 using Massif.Query;
 
 namespace Massif.WebConsole;

@@ -1,5 +1,4 @@
 using Massif.Analysis.Policies;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Query;

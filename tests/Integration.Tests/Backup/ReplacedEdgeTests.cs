@@ -1,4 +1,3 @@
-using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Erasures;
 
 namespace Massif.Integration.Tests.Backup;

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Threading.Channels;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Query;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -20,13 +20,13 @@ public sealed class RestoredErasureTests : IAsyncLifetime
 
     private static readonly string[] Erase = ["erase", Subject, "--reason", "Request 1", "--yes"];
 
-    private readonly RestoreRig _rig = new(options => options);
+    private RestoreRig Rig { get; } = new(options => options);
 
-    private LiveDomain It => _rig.It;
+    private LiveDomain It => Rig.It;
 
     public Task InitializeAsync() => It.StartAllHereAsync();
 
-    public async Task DisposeAsync() => await _rig.DisposeAsync();
+    public async Task DisposeAsync() => await Rig.DisposeAsync();
 
     [Fact]
     public async Task Erased_lines_that_edges_read_again_are_erased_again_in_each_tenant()
@@ -138,15 +138,15 @@ public sealed class RestoredErasureTests : IAsyncLifetime
 
     private async Task BackUpAsync()
     {
-        await It.RunAsync("domain", "backup", _rig.Backup);
-        await _rig.BackUpNodesAsync();
+        await It.RunAsync("domain", "backup", Rig.Backup);
+        await Rig.BackUpNodesAsync();
     }
 
     /// <summary>Returns the warnings.</summary>
     private async Task<string> RestoreAsync()
     {
-        await _rig.LoseAsync(_rig.Nodes);
-        var (code, output, error) = await It.TryAsync("domain", "restore", _rig.Backup, "--yes");
+        await Rig.LoseAsync(Rig.Nodes);
+        var (code, output, error) = await It.TryAsync("domain", "restore", Rig.Backup, "--yes");
         Assert.True(code == 0, output + error);
         It.ReadDescription();
         return error;

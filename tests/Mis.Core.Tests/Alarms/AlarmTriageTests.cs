@@ -3,7 +3,6 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Detection;

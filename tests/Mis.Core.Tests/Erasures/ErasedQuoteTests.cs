@@ -7,7 +7,6 @@ using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Ledgers;
-using Massif.Query;
 using Massif.Replicated.Erasures;
 using static Massif.Mis.Core.Tests.Erasures.ErasureRig;
 

@@ -102,7 +102,11 @@ public sealed class ErasedTextTests
         var until = DateTimeOffset.FromUnixTimeSeconds(_rig.Second + 3_600);
         var except = new AlarmAction(AlarmVerb.Except)
         {
-            Alarms = [_alarm], Rule = _rig.Alarms[0].RuleId, Key = [new("user.name", "in-exception")], Until = until, Text = "known",
+            Alarms = [_alarm],
+            Rule = _rig.Alarms[0].RuleId,
+            Key = [new("user.name", "in-exception")],
+            Until = until,
+            Text = "known",
         };
         Assert.Null(_rig.Order(DecisionKind.Alarms, $"{except}"));
         List<ErasedText> texts = [LastInHistory, new(ErasedText.Exception, 1)];

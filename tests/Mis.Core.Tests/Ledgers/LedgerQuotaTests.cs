@@ -4,7 +4,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Ledgers;
 

@@ -2,7 +2,6 @@ using System.Buffers;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Replicated;

@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;

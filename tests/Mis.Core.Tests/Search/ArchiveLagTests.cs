@@ -2,7 +2,6 @@ using System.Buffers;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Mis.Core.Feeds;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 

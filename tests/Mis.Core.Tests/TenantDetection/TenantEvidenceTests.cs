@@ -1,7 +1,6 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Query;
 using Massif.Replicated;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Holds;

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Cep.Schedules;
 using Massif.Events;
-using Massif.Query;
 using Massif.RuleFiles;
 
 namespace Massif.Admin;

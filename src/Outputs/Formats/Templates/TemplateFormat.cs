@@ -5,7 +5,6 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Query;
 
 namespace Massif.Outputs.Formats.Templates;
 

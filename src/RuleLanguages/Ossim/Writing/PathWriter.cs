@@ -1,5 +1,4 @@
 using Massif.Cep;
-using Massif.Query;
 using Massif.RuleLanguages.Ossim.Model;
 
 namespace Massif.RuleLanguages.Ossim.Writing;

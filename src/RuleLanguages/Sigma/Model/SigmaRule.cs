@@ -1,5 +1,4 @@
 using Massif.Cep;
-using Massif.Query;
 
 namespace Massif.RuleLanguages.Sigma.Model;
 

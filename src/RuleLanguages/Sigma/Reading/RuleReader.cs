@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Query;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Reading;

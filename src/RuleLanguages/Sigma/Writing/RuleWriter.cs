@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Cep;
-using Massif.Query;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Writing;

@@ -5,7 +5,6 @@ using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Feeds;
 using Massif.Outputs.Gateway;
-using Massif.Query;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;

@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Ledger;
-using Massif.Query;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
