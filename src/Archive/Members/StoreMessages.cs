@@ -44,8 +44,6 @@ internal readonly record struct HeldBlock(BlockHead Head, uint IndexCheck);
 /// <summary>Encodes the parts of requests, replies and catalog records.</summary>
 internal static class StoreMessages
 {
-    private const int ExactStages = 0x80; // In the byte of the dialect.
-
     public static byte[] Encode(Action<BinaryWriter> write)
     {
         using var bytes = new MemoryStream();
@@ -127,7 +125,7 @@ internal static class StoreMessages
         writer.Write(stages.Text);
         writer.Write(stages.Context.Now ?? 0);
         writer.Write(stages.Context.Span);
-        writer.Write((byte)((int)stages.Context.Dialect | (stages.Context.IsExact ? ExactStages : 0)));
+        writer.Write((byte)stages.Context.Dialect);
         writer.Write(stages.Context.Zone.ToString());
     }
 
@@ -153,11 +151,9 @@ internal static class StoreMessages
     private static StagePlan ReadStages(BinaryReader reader)
     {
         var text = reader.ReadString();
-        var (now, span, meaning) = (reader.ReadInt64(), reader.ReadInt64(), reader.ReadByte());
-        var context = new StageContext(now, span)
+        var context = new StageContext(reader.ReadInt64(), reader.ReadInt64())
         {
-            Dialect = (Dialect)(meaning & ~ExactStages),
-            IsExact = (meaning & ExactStages) != 0,
+            Dialect = (Dialect)reader.ReadByte(),
             Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),
         };
         return StagePlan.Parse(text, context);

@@ -22,9 +22,8 @@ internal static class DiffCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var source = LoadedRules.Read(parse.GetValue(file), parse);
+            if (LoadedRules.Load(parse.GetValue(file), parse) is not { } after) return ExitCodes.Usage;
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-            var after = await LoadedRules.AdmitAsync(source, parse.GetValue(file) ?? "rules", session, cancel);
             var changes = RuleChanges.Between(await RuleOperations.CompileAsync(session, cancel), after);
             Print(parse.InvocationConfiguration.Output, changes);
             return changes.None ? ExitCodes.Ok : ExitCodes.Failed;

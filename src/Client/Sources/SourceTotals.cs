@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Massif.Client.Queries;
-using Massif.Query.Stages;
 
 namespace Massif.Client;
 
@@ -42,8 +41,7 @@ public sealed record SourceTotals(JsonElement Row)
         stages.Add($"""
             stats values(event.dataset) as datasets, count() as events, count(event.dataset == generic) as generic_events,
               max(event.created) as last_seen, count({SourceEvents.Unparsed}) as unparsed,
-              sum({(countsBytes ? "octet_length" : "len")}(event.original)) as bytes
-              by {string.Join(", ", keys.Select(StageSyntax.KeepingNull))}
+              sum({(countsBytes ? "octet_length" : "len")}(event.original)) as bytes by {string.Join(", ", keys)}
             """);
         var query = UserQuery.Parse($"* | {string.Join(" | ", stages)} | {then}", new(Statistics: null));
         var plan = query.Plan ?? throw new ArgumentException(query.Error, nameof(then));

@@ -43,9 +43,6 @@ internal sealed class SearchReader
     /// <summary>Gets how the parts that it has read are interpreted.</summary>
     public List<SearchWord> Words => _input.Words;
 
-    /// <summary>Gets the groups of terms that it has read, and the whole search.</summary>
-    public IEnumerable<SearchGroup> Groups => _output.Closed.Append(_output.Group);
-
     /// <summary>Gets the offset after each term or group that is outside parentheses.</summary>
     public List<int> EndsOfTerms { get; } = [];
 
@@ -62,6 +59,7 @@ internal sealed class SearchReader
                 if (_output.IsAfterTerm && ReferenceEquals(_output.Group, outermost)) EndsOfTerms.Add(_input.At);
             }
 
+            CheckPrefix(_output.Group);
             return _output.ToTree(_input.Source.Length, _rules.Dialect);
         }
         catch (PredicateException invalid)
@@ -90,9 +88,14 @@ internal sealed class SearchReader
 
     private void ReadPrefix(Match prefix, SearchGroup group)
     {
-        group.Prefixes.Add(prefix.Index);
+        if (_output.IsAfterTerm || _output.IsEmpty) group.Prefix ??= new(prefix.Index, prefix.Value, WordRole.AmbiguousPrefix);
         if (prefix.Value != "+") _input.Note(prefix.Index, WordRole.Exclusion);
         _output.Modify(negates: prefix.Value != "+", prefix.Index);
+    }
+
+    private void CheckPrefix(SearchGroup group)
+    {
+        if (group is { HasOr: true, Prefix: { } prefix }) Words.Add(prefix);
     }
 
     private SearchPair? TakeField()
@@ -189,8 +192,7 @@ internal sealed class SearchReader
         var text = _rules.IsStrict ? null : AsText(start, _input.At);
         if (text is not null && !_rules.IsValid(test)) return false;
         if (text is ParenthesesNode && _input.Source[at] is '"' or '\'' && at == start + pair.Name.Length + 1) text = AsPhrase(start, at);
-        var typed = test.Typed is { Operator: ":" or "=" } term ? term with { InFields = test, InText = text } : null;
-        _output.AddTerm(text is null ? test : Node.AnyOf(test.Unwrapped with { Typed = test.Typed }, text) with { Typed = typed }, start);
+        _output.AddTerm(text is null ? test : Node.AnyOf(test.Unwrapped, text), start);
         return true;
     }
 
@@ -234,11 +236,13 @@ internal sealed class SearchReader
 
     private void Close(int at)
     {
-        if (_output.Close(at)?.TextStart is not { } start) return;
+        if (_output.Close(at) is not { } group) return;
+        CheckPrefix(group);
+        if (group.TextStart is not { } start) return;
         if (!_rules.IsStrict && AsText(start, at + 1) is { } text)
         {
             _output.Join(isOr: true, at);
-            _output.AddTerm(text with { Typed = new(_input.Source[start..(at + 1)], TypedTerm.GroupAsText, [""], []) }, start);
+            _output.AddTerm(text, start);
         }
 
         _output.Close(at);

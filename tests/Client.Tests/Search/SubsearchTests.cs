@@ -178,7 +178,7 @@ public sealed class SubsearchTests : IAsyncLifetime, IDisposable
     private static SearchRequest RequestFor(string typed)
     {
         var query = Parse(typed);
-        Assert.Null(query.Error);
+        Assert.Null(query.StrictError);
         return new() { Where = query.Condition, SubsearchColumns = query.SubsearchColumns };
     }
 
