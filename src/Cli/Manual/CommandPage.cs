@@ -24,6 +24,9 @@ internal sealed class CommandPage(Command command)
     /// <summary>Gets whether this is the program itself.</summary>
     public bool IsRoot => command is RootCommand;
 
+    /// <summary>Gets whether it can be run without a subcommand.</summary>
+    public bool IsRunnable => command.Action is not null && !IsRoot;
+
     /// <summary>Gets the first sentence of the description, without its period.</summary>
     public string Summary => FirstSentence(_paragraphs[0]);
 
@@ -72,7 +75,7 @@ internal sealed class CommandPage(Command command)
     {
         get
         {
-            if (command.Action is not null && !IsRoot)
+            if (IsRunnable)
             {
                 var required = Options.Where(option => option.IsRequired).Select(option => $"{option.Names[0]} {option.Placeholder}");
                 string[] others = Options.Any(option => !option.IsRequired) ? ["[OPTIONS]"] : [];

@@ -7,10 +7,12 @@ internal sealed partial class MarkdownReference(TextWriter output)
 {
     private const int Width = 140;
 
-    // Most commands have it, so it is described once and named in their synopses.
-    private const string DomainOption = $"{DomainLocation.OptionName} DIR";
+    // Many commands have these, so they are described once and named in their synopses.
     private const string TenantLabel = "--tenant NAME";
     private const string TimeoutLabel = "--timeout N";
+
+    // The common exit statuses include it.
+    private static readonly (string Label, string Text) InvalidArguments = ("2", "Invalid arguments.");
 
     // A shorter description is repeated, because a link to it would save nothing.
     private const int ShortestShared = 30;
@@ -25,19 +27,22 @@ internal sealed partial class MarkdownReference(TextWriter output)
         Body(root, "##", commonStatus: []);
         Block(["## Conventions"]);
         foreach (var paragraph in Conventions.Paragraphs) Prose(paragraph);
-        Prose("A command lists only the exit statuses whose meaning differs from the table above.");
-        Table(
-            "Common option",
+        Prose("A command lists only the exit statuses whose meaning differs from those at the top of this page.");
+        Block(["## Common options"]);
+        List(
+            $"Most commands accept `{DomainLocation.OptionName}`. A synopsis shows which of the other options apply.",
             [
-                ($"`{DomainOption}`", DomainLocation.Help),
+                ($"`{DomainLocation.OptionName} DIR`", DomainLocation.Help),
                 ($"`{TenantLabel}`", TenantOption.CommonHelp),
                 ($"`{TimeoutLabel}`", OperatorAccess.TimeoutHelp),
                 ("`-y, --yes`", Help.SkipsPrompt),
             ]);
+        var others = root.Tree.Where(page => page.IsRunnable && !HasDomain(page)).Select(page => $"`{NameBelowRoot(page)}`");
+        Block(TextWrap.Prose($"These commands have no `{DomainLocation.OptionName}`: {string.Join(", ", others)}.", Width));
         foreach (var page in root.Groups.SelectMany(group => group.Pages).SelectMany(command => command.Tree))
         {
             Block([$"{(page.Path.Split(' ').Length == 2 ? "##" : "###")} {page.Path}"]);
-            Body(page, null, root.ExitStatus);
+            Body(page, null, root.ExitStatus.Append(InvalidArguments));
         }
     }
 
@@ -63,62 +68,72 @@ internal sealed partial class MarkdownReference(TextWriter output)
         }
 
         var options = page.Options.Where(option => option.Text != DomainLocation.Help).ToList();
-        var hasDomain = options.Count < page.Options.Count;
         var hasTenant = options.RemoveAll(option => option.Text == TenantOption.Help) > 0;
         var hasDryRun = options.RemoveAll(option => option.Text == Confirmation.DryRunHelp) > 0;
         var hasYes = options.RemoveAll(option => option.Text is Help.SkipsPrompt or Help.NeverPrompts) > 0;
         var hasTimeout = options.RemoveAll(option => option.Text == OperatorAccess.TimeoutHelp) > 0;
         string?[] parts =
         [
-            hasDomain ? DomainOption : null,
             hasTenant ? TenantLabel : null,
             hasDryRun ? Confirmation.DryRun : null,
             hasYes ? Confirmation.Yes : null,
             hasTimeout ? TimeoutLabel : null,
             options.Count > 0 ? "OPTIONS" : null,
         ];
-        var others = string.Join(' ', parts.OfType<string>().DefaultIfEmpty(DomainOption).Select(part => $"[{part}]"));
-        Block(["```text", .. page.Synopsis.Select(line => line.Replace("[OPTIONS]", others, StringComparison.Ordinal)), "```"]);
-        SharedTable(page, "Parameter", "", page.Arguments.Concat(options).Select(one => ($"`{one.Label}`", one.Text)));
-        Table("Environment variable", page.Variables.Select(variable => ($"`{variable.Label}`", variable.Text)));
-        SharedTable(page, "Exit status", "Exit status ", page.ExitStatus.Except(commonStatus));
+        var others = string.Concat(parts.OfType<string>().Select(part => $" [{part}]"));
+
+        // A command that only groups others is described by its subcommands.
+        if (page.IsRoot || page.IsRunnable)
+            Block(["```text", page.Synopsis.First().Replace(" [OPTIONS]", others, StringComparison.Ordinal), "```"]);
+        SharedList(page, null, page.Arguments.Concat(options).Select(one => ($"`{one.Label}`", one.Text)));
+        List("Environment variables:", page.Variables.Select(variable => ($"`{variable.Label}`", variable.Text)));
+        SharedList(page, "Exit status:", page.ExitStatus.Except(commonStatus));
 
         // The synopsis or a subcommand shows these.
         var repeated = page.IsRoot ? [] : page.Tree.Skip(1).SelectMany(below => below.Examples).Append((Line: page.Path, Remark: ""));
         var examples = page.Examples.Except(repeated).SelectMany(example =>
             TextWrap.Command(example.Line, Width).Prepend($"# {example.Remark}").Skip(example.Remark.Length > 0 ? 0 : 1)).ToList();
-        if (examples.Count > 0) Block(["```sh", .. examples, "```"]);
+        if (examples.Count > 0 && (page.IsRoot || page.IsRunnable)) Block(["```sh", .. examples, "```"]);
         foreach (var (title, pages) in page.Groups)
         {
             if (groupHeading is null)
             {
-                Block([.. pages.Select(child => $"- {LinkTo(child, child.Name)}")]); // Their descriptions follow directly.
+                // Their descriptions follow directly.
+                var links = string.Join(", ", pages.Select(child => LinkTo(child, child.Name)));
+                Block(TextWrap.Prose($"Subcommands: {links}.", Width));
                 continue;
             }
 
             Block([$"{groupHeading} {title}"]);
-            Table("Command", pages.Select(child => (LinkTo(child, child.Name), child.Summary)));
+            List(null, pages.Select(child => (LinkTo(child, child.Name), child.Summary)));
         }
     }
 
     private static string LinkTo(CommandPage page, string text) => $"[`{text}`](#{page.Path.Replace(' ', '-')})";
 
-    /// <summary>Prints a table, and links to an earlier command for the rows that it has too.</summary>
-    private void SharedTable(CommandPage page, string heading, string prefix, IEnumerable<(string Label, string Text)> entries)
+    private static string NameBelowRoot(CommandPage page) => page.Path.Split(' ', 2)[^1];
+
+    private static bool HasDomain(CommandPage page) => page.Options.Any(option => option.Names.Contains(DomainLocation.OptionName));
+
+    private static string Item(string label, string text) => $"- {label}: {Inline(text)}";
+
+    /// <summary>Prints a list, and links to an earlier command for the entries that it has too.</summary>
+    private void SharedList(CommandPage page, string? heading, IEnumerable<(string Label, string Text)> entries)
     {
         var rows = entries.ToLookup(row => row.Text.Length < ShortestShared || _firstUses.TryAdd(row, page) ? page : _firstUses[row]);
-        Table(heading, rows[page]);
-        foreach (var same in rows.Where(same => same.Key != page))
-        {
-            var link = LinkTo(same.Key, same.Key.Path.Split(' ', 2)[^1]);
-            Block([$"{prefix}{string.Join(", ", same.Select(row => row.Label))}: see {link}."]);
-        }
+        var links = rows.Where(same => same.Key != page).Select(same =>
+            $"- {string.Join(", ", same.Select(row => row.Label))}: See {LinkTo(same.Key, NameBelowRoot(same.Key))}.");
+        Items(heading, [.. rows[page].Select(row => Item(row.Label, row.Text)), .. links]);
     }
 
-    private void Table(string heading, IEnumerable<(string Label, string Text)> entries)
+    private void List(string? heading, IEnumerable<(string Label, string Text)> entries) =>
+        Items(heading, [.. entries.Select(entry => Item(entry.Label, entry.Text))]);
+
+    private void Items(string? heading, string[] items)
     {
-        var rows = entries.Select(entry => $"| {entry.Label} | {Inline(entry.Text)} |").ToList();
-        if (rows.Count > 0) Block([$"| {heading} | Description |", "|---|---|", .. rows]);
+        if (items.Length == 0) return;
+        if (heading is not null) Block([heading]);
+        Block(items);
     }
 
     private void Prose(string text) => Block(TextWrap.Prose(Inline(text), Width));
