@@ -13,6 +13,8 @@ internal static class MetricsReference
         Every node serves these metrics at `/metrics` in the Prometheus text format, as does an agent with an `http` section.
         [Monitoring](../operate/monitor.md) explains how to scrape them.
 
+        - A metric is a counter if its name ends in `_total`, and otherwise a gauge, unless its description gives another type.
+          Its labels are in braces.
         - Counters restart with the process unless the description states otherwise. Some, such as `massif_order_cuts_total`, then resume
           from a stored position.
         - The metrics of a listener, enforcer, output, probe, pipeline step or paired edge exist only where it is configured.
@@ -24,20 +26,32 @@ internal static class MetricsReference
 
     public static string Render() => string.Join('\n', [Introduction, .. MetricHelp.Groups.SelectMany(Section), ""]);
 
-    private static IEnumerable<string> Section(MetricGroup group) =>
-    [
-        "",
-        $"## {group.Title}",
-        "",
-        "| Metric | Type | Labels | Exported by | Description |",
-        "|---|---|---|---|---|",
-        .. group.Metrics.Select(Row),
-    ];
-
-    private static string Row(MetricDefinition metric)
+    private static IEnumerable<string> Section(MetricGroup group)
     {
-        var labels = string.Join(", ", metric.Labels.Select(label => $"`{label}`"));
-        var roles = metric.Roles.ToString().ToLowerInvariant().Replace("nodes", "all nodes", StringComparison.Ordinal);
-        return $"| `{metric.Name}` | {metric.Kind.ToString().ToLowerInvariant()} | {labels} | {roles} | {metric.Help} |";
+        var usual = group.Metrics.CountBy(Roles).MaxBy(count => count.Value).Key;
+        var exceptions = group.Metrics.Any(metric => Roles(metric) != usual) ? " Exceptions are in parentheses." : "";
+        return
+        [
+            "",
+            $"## {group.Title}",
+            "",
+            $"Exported by: {usual}.{exceptions}",
+            "",
+            "| Metric | Description |",
+            "|---|---|",
+            .. group.Metrics.Select(metric => Row(metric, usual)),
+        ];
     }
+
+    private static string Row(MetricDefinition metric, string usualRoles)
+    {
+        var labels = metric.Labels.Count > 0 ? $"{{{string.Join(", ", metric.Labels)}}}" : "";
+        var implied = metric.Name.EndsWith("_total", StringComparison.Ordinal) ? MetricKind.Counter : MetricKind.Gauge;
+        var kind = metric.Kind == implied ? "" : $"{metric.Kind}. ";
+        var roles = Roles(metric) == usualRoles ? "" : $" ({Roles(metric)})";
+        return $"| `{metric.Name}{labels}` | {kind}{metric.Help}{roles} |";
+    }
+
+    private static string Roles(MetricDefinition metric) =>
+        metric.Roles.ToString().ToLowerInvariant().Replace("nodes", "all nodes", StringComparison.Ordinal);
 }
