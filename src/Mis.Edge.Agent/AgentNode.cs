@@ -83,7 +83,6 @@ public sealed partial class AgentNode : INode
             _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger)
             {
                 Enrollment = enrollment,
-                Earlier = options.Earlier,
             };
         }
         else if (enrollment is not null)

@@ -118,7 +118,6 @@ public sealed partial class EdgeNode : INode
             _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger)
             {
                 Poll = Offer,
-                Earlier = options.Earlier,
                 IsSuccessor = config.Domain.Has(Feature.Fleet) && config.Domain[config.Index].Since > 1,
             };
             _applier.Restore(_runtime.Clock.Read());

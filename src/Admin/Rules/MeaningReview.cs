@@ -71,7 +71,7 @@ internal static partial class MeaningReview
             + $"empty intervals, and percentiles are exact: {string.Join(", ", ids)}";
     }
 
-    /// <summary>Returns the lines for the central configurations, whose meaning follows a node's version, not the level.</summary>
+    /// <summary>Returns the lines for the central configurations, whose meaning does not follow the level.</summary>
     public static async Task<List<string>> DescribeFleetAsync(DomainSession session, CancellationToken cancel)
     {
         if (!session.Domain.Has(Feature.Fleet)) return [];
@@ -80,11 +80,11 @@ internal static partial class MeaningReview
         List<string> lines =
         [
             .. from one in fleet.InForce()
-               from condition in CentralCheck.ConditionsIn(one.Text).Distinct()
+               from condition in CentralMeaning.UnmarkedIn(one.Text)
                from reason in MeaningChanges.AtEdges(condition)
                select $"In the central configuration of {one.Target}, '{condition}' may match differently, because {reason}.",
         ];
-        if (lines.Count > 0) lines.Add($"Each keeps its meaning where it ran before release 0.5.0. {EarlierConditions.Remedy}.");
+        if (lines.Count > 0) lines.Add($"Each keeps its meaning from before release 0.5.0. {EarlierConditions.Remedy}.");
         return lines;
     }
 

@@ -40,7 +40,6 @@ internal sealed partial class CentralService(
     private CentralRevision _wanted = new(0, "");
     private long _revision;
     private string? _error;
-    private EarlierConditions? _earlier; // Those of the stored revision; null if that cannot be read.
     private bool _isKnown; // Whether _wanted was stored or offered.
 
     /// <summary>Gets the directory of an agent's enrollment. It holds the revision, because another one can have another group.</summary>
@@ -48,12 +47,6 @@ internal sealed partial class CentralService(
 
     /// <summary>Gets whether this edge may replace one that had a configuration, for which it must then wait.</summary>
     public bool IsSuccessor { get; init; }
-
-    /// <summary>Gets the conditions of the node that keep their meaning from before an upgrade.</summary>
-    public required EarlierConditions Earlier { get; init; }
-
-    /// <summary>Gets those in the revision with which the node started; null if it could not be read.</summary>
-    public IReadOnlyList<string>? StoredConditions => _earlier?.Kept;
 
     private StateFile Stored => FileIn(Enrollment ?? data);
 
@@ -83,7 +76,6 @@ internal sealed partial class CentralService(
             var bytes = Stored.Read();
             if (bytes is not null)
                 _wanted = CentralRevision.Json.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
-            _earlier = Earlier.Among(CentralCheck.ConditionsIn(_wanted.Text));
             _isKnown = bytes is not null || (Enrollment is null && !IsSuccessor);
             if (!_isKnown)
                 intake.Hold($"inputs paused until {(host.IsEdge ? "the cores have sent the" : FromEdge)} central configuration");
@@ -106,7 +98,7 @@ internal sealed partial class CentralService(
     {
         var errors = new ConfigErrors();
         var reader = new CentralReader(host.IsEdge, limits, () => host.LocalParsers, errors); // Most agents never load the parsers.
-        return reader.Read(Invariant($"revision {_wanted.Number}"), _wanted.Text, _earlier ?? Earlier)
+        return reader.Read(Invariant($"revision {_wanted.Number}"), _wanted.Text)
             ?? throw new InvalidDataException(string.Join("; ", errors.Items.Select(error => error.Explain())));
     }
 

@@ -21,13 +21,12 @@ internal sealed partial class ConditionUpgrade
     /// <summary>Gets the warning for the node's health; null if there is none.</summary>
     public string? Warning => string.Join("; ", _warnings.Concat(_central?.Current.Warnings ?? [])) is { Length: > 0 } all ? all : null;
 
-    /// <summary>Ends, after the stored central configuration and the filters of stored commands were read.</summary>
+    /// <summary>Ends, after the filters of stored commands were read.</summary>
     public void Finish(CentralService? central, IEnumerable<string> filters)
     {
         _central = central;
         foreach (var warning in _warnings) LogWarning(_logger, warning);
-        if (central is { StoredConditions: null }) return; // They may be readable at the next start.
-        if (_local.Store(filters.Concat(central?.StoredConditions ?? [])) is { } error) LogWarning(_logger, error);
+        if (_local.Store(filters) is { } error) LogWarning(_logger, error);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, EventName = "earlier_condition", Message = "{Warning}")]

@@ -41,6 +41,9 @@ public sealed class EarlierConditions
         let reasons = string.Join(", and ", MeaningChanges.AtEdges(text))
         select $"the condition '{text.ReplaceLineEndings(" ")}' keeps its meaning from before release 0.5.0. Today, {reasons}. {Remedy}";
 
+    /// <summary>Returns those among some texts that are known to be from an earlier release.</summary>
+    public static EarlierConditions Of(IEnumerable<string> texts) => new EarlierConditions("", null).Among(texts);
+
     /// <summary>Reads the list of a data directory. If it is corrupt, any condition may be on it.</summary>
     public static EarlierConditions Load(string data)
     {

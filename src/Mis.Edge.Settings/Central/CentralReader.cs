@@ -48,9 +48,9 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<Par
     };
 
     /// <summary>Returns null after adding errors.</summary>
-    public CentralDocument? Read(string file, string text, EarlierConditions? ofNode = null)
+    public CentralDocument? Read(string file, string text)
     {
-        var earlier = ofNode?.Among(CentralCheck.ConditionsIn(text)) ?? EarlierConditions.None;
+        var earlier = EarlierConditions.Of(CentralMeaning.UnmarkedIn(text));
         text = text.Length == 0 ? "{}" : text.TrimStart('\uFEFF');
         if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
         foreach (var step in root.Maps("pipeline", 0, PipelineSteps.StepsMax))

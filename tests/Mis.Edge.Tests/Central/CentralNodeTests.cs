@@ -240,10 +240,29 @@ public sealed class CentralNodeTests : IDisposable
             Assert.Contains("is full", SlotOf(agent).Status!.Error, StringComparison.Ordinal);
         });
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task An_upgraded_edge_drops_more_only_after_the_condition_is_edited(bool isCentral)
+    [Fact]
+    public async Task A_new_node_reads_a_central_condition_as_the_release_that_signed_it()
+    {
+        await using (await StartAsync($"fleet: {{ports: [{_port}], parsing: true}}"))
+        {
+            var text = $"{CentralReaderTests.Door}inputs: {{{Listener}}}\npipeline: [{{drop: a, if: 'user.name=\"a*\"'}}]\n";
+            Assert.Equal(new(1), await SetAsync(1, text.Replace("\"a*\"", "x host.name=y OR z", StringComparison.Ordinal)));
+            using var sender = new TcpClient();
+            await sender.ConnectAsync(OwnAddress.Value, _port);
+            foreach (var (revision, signed) in new[] { (2, text), (3, CentralMeaning.Mark(text, [])) })
+            {
+                Assert.Equal(new(revision), await SetAsync(revision, signed));
+                await sender.GetStream().WriteAsync(Encoding.ASCII.GetBytes(Line($"a{revision}")));
+                await CountAsync("events_total{listener=\"net\"}", revision - 1);
+                Assert.Equal(revision == 2, Warning(_edge)?.Contains("keeps its meaning", StringComparison.Ordinal) == true);
+            }
+        }
+
+        Assert.Equal(["a2"], Messages(one => one.Dataset == "door"));
+    }
+
+    [Fact]
+    public async Task An_upgraded_edge_drops_more_only_after_the_condition_is_edited()
     {
         const string Wildcard = "user.name=\"a*\"";
         var list = Path.Combine(Path.GetDirectoryName(_made.Node("edge1"))!, "data", Processing.Pipeline.EarlierConditions.FileName);
@@ -258,9 +277,9 @@ public sealed class CentralNodeTests : IDisposable
         async Task RunWithAsync(string condition, string user, bool isEarlier)
         {
             var steps = $"pipeline: [{{drop: a, if: '{condition}'}}]";
-            await using var node = await StartAsync($"fleet: {{ports: [{_port}], parsing: true}}", isCentral ? "" : steps);
+            await using var node = await StartAsync($"fleet: {{ports: [{_port}], parsing: true}}", steps);
             var revision = SlotOf(_edge).Status!.Revision + 1;
-            await SetAsync(revision, $"{CentralReaderTests.Door}inputs: {{{Listener}}}\n{(isCentral ? steps : "")}");
+            await SetAsync(revision, $"{CentralReaderTests.Door}inputs: {{{Listener}}}");
             using var sender = new TcpClient();
             await sender.ConnectAsync(OwnAddress.Value, _port);
             await sender.GetStream().WriteAsync(Encoding.ASCII.GetBytes(Line(user)));

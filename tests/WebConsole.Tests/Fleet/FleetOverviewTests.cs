@@ -94,6 +94,23 @@ public sealed class FleetOverviewTests
         Assert.Equal((false, "Not opted in, so not affected: a"), (plan.IsNeeded, plan.Reach().Single()));
     }
 
+    [Fact]
+    public void Only_an_edited_condition_is_signed_with_the_meaning_of_today()
+    {
+        const string Old = "pipeline:\n  - {drop: a, if: user=x}\n  - {drop: b, if: user=a b OR c}\n";
+        var state = State with { Configurations = [new(Web, 1, Old, "ann", default)] };
+        Assert.Equal(Old + "inputs: {}\n", Signed(Old + "inputs: {}"));
+        var edited = Old.Replace("user=x", "(user=x)", StringComparison.Ordinal);
+        var signed = Signed(edited);
+        Assert.Equal(edited + "# Read as in a search: (user=x)\n", signed);
+
+        state = state with { Configurations = [.. state.Configurations, new(Web, 2, signed, "ann", default)] };
+        Assert.Equal((signed, signed, Old), (Signed(edited), Signed(signed), Signed(Old)));
+        Assert.Contains("ambiguous", Assert.ThrowsAny<Exception>(() => Signed(Old.Replace('c', 'd'))).Message, StringComparison.Ordinal);
+
+        string Signed(string text) => FleetPlan.Create(new(state, ["edge1"], []), Web, "web.yaml", text).Edit.Text;
+    }
+
     private static EdgeInventory Report(params AgentStatus[] agents) => new("edge1", 0, 0, new(agents));
 
     private static FleetOverview Join(params EdgeInventory[] reports) => new(State, ["edge1"], reports);
