@@ -25,6 +25,14 @@ public sealed class OperatorCommandTests : OperatorCommands
     }
 
     [Fact]
+    public async Task An_ambiguous_filter_for_edges_is_refused_with_both_forms()
+    {
+        var (code, _, error) = await DoAsync("command", "set", "filter", "user=a host=b OR host=c", "--for", "1h");
+        Assert.Equal(2, code);
+        Assert.Contains("user=a AND (host=b OR host=c), or (user=a AND host=b) OR host=c", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Too_many_silent_replicas_are_a_broken_promise()
     {
         Deliver(1, FakeReplica.Logins(0, 2));
