@@ -122,8 +122,11 @@ internal static class BacktestCommand
             var warnings = new SearchWarnings(parse, client);
             var where = isOfOneRule ? ArchiveBacktest.WhereOf(rules) : null;
             var search = new SearchRequest { Where = where, Since = parse.GetValue(From), Until = parse.GetValue(To) };
-            var result = await new ArchiveBacktest(warnings.SearchAsync, (events, alarms) => progress.Tell(null, events, alarms))
-                .RunAsync(rules, search, cancel);
+            var test = new ArchiveBacktest(warnings.SearchAsync, (events, alarms) => progress.Tell(null, events, alarms))
+            {
+                HasExactStages = await client.HasExactStagesAsync(cancel),
+            };
+            var result = await test.RunAsync(rules, search, cancel);
             progress.End();
             warnings.Print();
             return result with { IsIncomplete = warnings.IsIncomplete };

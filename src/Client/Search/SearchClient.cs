@@ -119,8 +119,8 @@ public static class SearchClient
         this VotingClient client, SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel) =>
         new SearchLagCheck(client.Options, client.Connections).RunAsync(answer, until, cancel);
 
-    // The local description may be older than an upgrade.
-    private static async Task<bool> HasExactStagesAsync(this VotingClient client, CancellationToken cancel)
+    /// <summary>Returns whether the domain has <see cref="Feature.ExactStages"/>. The local description may be outdated.</summary>
+    public static async Task<bool> HasExactStagesAsync(this VotingClient client, CancellationToken cancel)
     {
         var known = client.Options.Follower?.Current;
         return known?.Has(Feature.ExactStages) == true

@@ -29,6 +29,9 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
         var some => $"massif.channel in ({string.Join(", ", some.Select(name => $"\"{name}\""))})",
     };
 
+    /// <inheritdoc cref="SearchClient.HasExactStagesAsync"/>
+    public Task<bool> HasExactStagesAsync(CancellationToken cancel) => Cores.HasExactStagesAsync(cancel);
+
     /// <summary>Returns a condition for what the visitor may see of the events that fulfil another one; null for all events.</summary>
     /// <exception cref="ArgumentException">The other one has a mistake, which could end the limit.</exception>
     public string? Narrow(string? where)

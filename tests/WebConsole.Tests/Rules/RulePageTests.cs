@@ -242,6 +242,16 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
             .RunAsync(rules, new(), default);
         Assert.Equal((4, true), (result.Events, result.IsTruncated));
 
+        // Below level 5, != includes the events without the field.
+        const string Scheduled = "rules: [{id: a, version: 1, title: A, every: 10s, over: 1h, key: [massif.channel], "
+            + "search: '| where labels.absent != 1 | stats count by massif.channel'}]";
+        foreach (var isExact in new[] { false, true })
+        {
+            result = await new ArchiveBacktest(cores.SearchAsync, (_, _) => { }) { HasExactStages = isExact }
+                .RunAsync(RuleFiles.RuleFile.Parse("rules", Scheduled, new())!, new(), default);
+            Assert.Equal(isExact, result.Alarms.Count == 0);
+        }
+
         var disabled = new HashSet<string>();
         using var sources = new RecentSources(TimeProvider.System);
         Assert.True((await sources.GetAsync(new(cores, new Limited("payments")), Shipped, disabled)).HasData["ssh-bruteforce"]);

@@ -22,11 +22,14 @@ internal sealed class ArchiveBacktest(Func<SearchRequest, CancellationToken, Tas
     /// <summary>Gets after how many alarms no further page is read.</summary>
     public int AlarmsMax { get; init; } = int.MaxValue;
 
+    /// <summary>Gets whether the domain has <c>Feature.ExactStages</c>.</summary>
+    public bool HasExactStages { get; init; } = true;
+
     /// <summary>Runs the rules over the events that a search finds.</summary>
     /// <exception cref="IOException">Fewer than f + 1 cores returned the same page.</exception>
     public async Task<BacktestResult> RunAsync(RuleSet rules, SearchRequest events, CancellationToken cancel)
     {
-        var (test, draft) = (new Backtest(rules, probes: false), new EventDraft());
+        var (test, draft) = (new Backtest(rules, probes: false) { HasExactStages = HasExactStages }, new EventDraft());
         var page = events with { Limit = PageSize };
         while (true)
         {

@@ -129,6 +129,9 @@ internal sealed class Backtest
             probes);
     }
 
+    /// <inheritdoc cref="ScheduleReplay.IsExact"/>
+    public bool HasExactStages { get => _run.Schedules.IsExact; init => _run.Schedules.IsExact = value; }
+
     /// <summary>Gets how many events it took.</summary>
     public long Events => _events;
 

@@ -31,6 +31,9 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
     /// <summary>Gets or sets whether searches run in each period. If not, only <see cref="RunAll"/> runs them.</summary>
     public bool IsPeriodic { get; set; } = true;
 
+    /// <summary>Gets or sets whether stages have the results of feature level 5.</summary>
+    public bool IsExact { get; set; } = true;
+
     /// <summary>Gets or sets the tables that the searches read. Rules with <c>into</c> replace theirs.</summary>
     public ImmutableArray<LookupTable> Tables { get; set; } = rules.Tables;
 
@@ -117,7 +120,7 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         var missing = rule.Search.Lookups.FirstOrDefault(name =>
             !Tables.Any(table => table.Name == name) && !rules.Indicators.Any(list => list.Name == name));
         if (rule.Batches.Count > 0) rule.MissingTable = missing;
-        var context = new StageContext(time) { IsExact = true, Lists = rules.Indicators, Tables = missing is null ? Tables : null };
+        var context = new StageContext(time) { IsExact = IsExact, Lists = rules.Indicators, Tables = missing is null ? Tables : null };
         var result = rule.Search.Run(new(context, newAfter), (where, _, stages) => rule.Scan(since, newAfter, where, stages), _ => { });
         rule.Cursor = _position;
         rule.HasSkipped |= result.Skipped > 0;

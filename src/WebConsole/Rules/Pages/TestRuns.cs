@@ -38,7 +38,13 @@ internal sealed class TestRuns(TimeProvider time)
         UserClient client, RuleSet rules, SearchSpan span, Action<long, int> progress, CancellationToken cancel)
     {
         var warnings = new List<string>();
-        var test = new ArchiveBacktest(SearchAsync, progress) { PageSize = 2_000, EventsMax = EventsMax, AlarmsMax = AlarmsMax };
+        var test = new ArchiveBacktest(SearchAsync, progress)
+        {
+            PageSize = 2_000,
+            EventsMax = EventsMax,
+            AlarmsMax = AlarmsMax,
+            HasExactStages = await client.HasExactStagesAsync(cancel),
+        };
         var events = new SearchRequest { Where = ArchiveBacktest.WhereOf(rules), Since = span.Since, Until = span.Until };
         var result = await test.RunAsync(rules, events, cancel);
         if (result.IsTruncated)
