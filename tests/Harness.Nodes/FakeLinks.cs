@@ -12,6 +12,8 @@ public sealed class FakeLinks : ILinks
 
     public List<(NodeIndex To, string Reason)> Closed { get; } = [];
 
+    public Dictionary<NodeIndex, string> VersionErrors { get; } = [];
+
     /// <summary>Gets or sets how many frames fit until the next <see cref="Take"/>.</summary>
     public int Capacity { get; set; } = int.MaxValue;
 
@@ -25,6 +27,8 @@ public sealed class FakeLinks : ILinks
     }
 
     public bool IsUp(NodeIndex to) => _up.Contains(to);
+
+    public string? VersionErrorOf(NodeIndex peer) => VersionErrors.GetValueOrDefault(peer);
 
     public void Close(NodeIndex to, string reason) => Closed.Add((to, reason));
 

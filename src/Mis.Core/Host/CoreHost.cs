@@ -269,6 +269,7 @@ public sealed class CoreHost
             StreamTroubles = _replica.Voters.Health.Error is null ? [.. _replica.Broadcast.Missing.Select(ErrorOf)] : [],
             Warnings =
             [
+                .. _domain.Members.Select(node => _parts.Links.VersionErrorOf(node.Index)).OfType<string>(),
                 .. _replica.Voters.Health.Warnings,
                 .. _replica.Divergence?.IsSplit == true ? [StateIsSplit] : Array.Empty<string>(),
                 .. Correlation.Clocks.Warnings,

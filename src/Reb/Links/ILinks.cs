@@ -20,6 +20,9 @@ public interface ILinks
     /// <summary>Returns whether the link is established, or its connection is being carried over into the next epoch.</summary>
     bool IsConnected(NodeIndex to) => IsUp(to);
 
+    /// <summary>Returns why a neighbor's program is refused as too old, with the step to take; null if it is not.</summary>
+    string? VersionErrorOf(NodeIndex peer) => null;
+
     /// <summary>Returns which machine of a paired edge has no link although the other one has one: 1 or 2; 0 if there is none.</summary>
     byte MissingMachine(NodeIndex edge) => 0;
 

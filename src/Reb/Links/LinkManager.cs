@@ -125,6 +125,9 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     public bool IsConnected(NodeIndex to) => Volatile.Read(ref _slots[to.Value].Counters.OpenConnections) > 0;
 
     /// <inheritdoc />
+    public string? VersionErrorOf(NodeIndex peer) => _refusals.VersionErrorOf(peer);
+
+    /// <inheritdoc />
     public byte MissingMachine(NodeIndex edge) => MissingMachineOf(OpenLinks(edge));
 
     /// <inheritdoc />
@@ -243,6 +246,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     private async Task ServeAsync(AuthenticatedConnection connection, LinkCounters ofUplink, CancellationToken cancel)
     {
         var counters = _slots[connection.Peer.Index.Value].Counters;
+        _refusals.OnConnected(connection.Peer.Index);
         Interlocked.Increment(ref counters.OpenConnections);
         try
         {

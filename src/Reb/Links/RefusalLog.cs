@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Massif.Domain;
 
 namespace Massif.Reb.Links;
@@ -11,14 +12,21 @@ internal sealed class RefusalLog(ILinkObserver observer)
 
     private readonly long[] _counts = new long[LinkRefusals.Count];
     private readonly Dictionary<(LinkRefusal Reason, NodeIndex? Peer, string? Uplink), long> _toldAt = []; // All three are bounded.
+    private readonly ConcurrentDictionary<NodeIndex, string> _versionErrors = [];
     private readonly Lock _lock = new();
 
     public IReadOnlyDictionary<LinkRefusal, long> Counts =>
         Enum.GetValues<LinkRefusal>().ToDictionary(reason => reason, reason => Volatile.Read(ref _counts[(int)reason]));
 
+    /// <summary>Returns why a peer was last refused as too old; null if it was not, or has connected since.</summary>
+    public string? VersionErrorOf(NodeIndex peer) => _versionErrors.GetValueOrDefault(peer);
+
+    public void OnConnected(NodeIndex peer) => _versionErrors.TryRemove(peer, out _);
+
     public void Add(LinkRefusal reason, string remote, NodeIndex? peer, string detail, string? uplink = null)
     {
         var total = Interlocked.Increment(ref _counts[(int)reason]);
+        if (reason == LinkRefusal.ProtocolVersion && peer is { } known && detail.Length > 0) _versionErrors[known] = detail;
         var now = Environment.TickCount64;
         var quiet = reason == LinkRefusal.ProtocolVersion ? QuietAboutVersionMilliseconds : QuietMilliseconds;
         lock (_lock)

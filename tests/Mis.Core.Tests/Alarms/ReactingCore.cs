@@ -39,7 +39,7 @@ internal sealed class ReactingCore : IDisposable
         _pairs = new(domain, new(0), _keys[0].Agreement);
         var nonce = 0ul;
         var parts = new ReplicaParts(
-            domain, new(0), _pairs, new(domain, new(0), _keys[0].Signature), new(domain), new FakeLinks(), new MemoryDisk(),
+            domain, new(0), _pairs, new(domain, new(0), _keys[0].Signature), new(domain), Links, new MemoryDisk(),
             64 * 1024 * 1024, 5, () => ++nonce, new());
         var errors = new ConfigErrors();
         var read = RuleFile.Parse("rules", rules, errors);
@@ -48,6 +48,8 @@ internal sealed class ReactingCore : IDisposable
     }
 
     public DomainDescription Domain { get; }
+
+    public FakeLinks Links { get; } = new();
 
     public CoreHost Host { get; }
 

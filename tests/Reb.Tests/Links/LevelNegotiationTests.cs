@@ -46,6 +46,11 @@ public sealed class LevelNegotiationTests
         Assert.StartsWith($"edge1 runs a version that supports only feature level {supported}. ", refused.Detail, StringComparison.Ordinal);
         Assert.EndsWith(step, refused.Detail, StringComparison.Ordinal);
         Assert.Equal(0, world.Core.StatusOf(LinkWorld.Edge1).Connects);
+        Assert.Equal(refused.Detail, world.Core.VersionErrorOf(LinkWorld.Edge1));
+
+        await using var upgraded = await GreetAsync(world, level, FeatureLevels.Newest);
+        await world.At.WaitForEvent("up");
+        Assert.Null(world.Core.VersionErrorOf(LinkWorld.Edge1));
     }
 
     [Fact]
