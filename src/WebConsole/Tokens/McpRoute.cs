@@ -33,15 +33,19 @@ internal static class McpRoute
         app.MapMcp(Gate.McpPath);
     }
 
+    /// <summary>Returns the error for any method but POST, and adds the header that goes with it; null for POST.</summary>
+    public static QueryException? CheckMethod(HttpContext context)
+    {
+        if (HttpMethods.IsPost(context.Request.Method)) return null;
+        context.Response.Headers.Allow = "POST";
+        return new(StatusCodes.Status405MethodNotAllowed, "bad_request", "Use POST, as Streamable HTTP does.");
+    }
+
     private static async Task AdmitAsync(HttpContext context, RequestDelegate next)
     {
         try
         {
-            if (!HttpMethods.IsPost(context.Request.Method))
-            {
-                context.Response.Headers.Allow = "POST";
-                throw new QueryException(StatusCodes.Status405MethodNotAllowed, "bad_request", "Use POST, as Streamable HTTP does.");
-            }
+            if (CheckMethod(context) is { } refusal) throw refusal;
 
             // A client can connect and list the tools while the cores are down. Each call of a tool needs their confirmation.
             var access = context.RequestServices.GetRequiredService<TokenAccess>();

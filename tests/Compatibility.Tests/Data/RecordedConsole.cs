@@ -37,6 +37,9 @@ internal sealed class RecordedConsole : IAsyncDisposable
             var form = path is "/api/v1/query" or "/mcp" ? $"\"code\":\"{FeatureLevels.UpgradeRequired}\"" : "<h1";
             Assert.Contains(form, body, StringComparison.Ordinal);
         }
+
+        using var stream = await _client.GetAsync(new Uri($"{Origin}/mcp"));
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, stream.StatusCode);
     }
 
     public async Task SignInAsync()
