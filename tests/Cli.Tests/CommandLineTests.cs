@@ -56,6 +56,11 @@ public sealed partial class CommandLineTests
 
     [Theory]
     [InlineData("dmo", "Unrecognized command or argument 'dmo'. Did you mean demo?\nTry: massif --help\n")]
+    [InlineData("people ls", "'people'. Did you mean massif user?")]
+    [InlineData("domain history", "'history'. Did you mean massif history?")]
+    [InlineData("command deny 192.0.2.7", "'deny'. Did you mean massif block?")]
+    [InlineData("get sources", "'sources'. Did you mean massif sources?")]
+    [InlineData("archive set --days 30", "'--days'. Did you mean massif retention set?")]
     [InlineData("alarm ls x", "Unrecognized command or argument 'x'.\nTry: massif alarm ls --help\n")]
     [InlineData("demo --rate 0", "1 to 10000000")]
     [InlineData("demo --rate many", "--rate is 'many', not a whole number")]

@@ -45,7 +45,7 @@ internal static class UnknownArguments
         var meant = known.Intersect(similar).Concat(parent.Options.Select(option => option.Name).Where(name => name == $"--{word}"))
             .Concat(parent.Subcommands.Where(child => SubcommandOf(child, word) is not null).Select(child => $"{child.Name} {word}"));
         var hint = meant.ToList() is [_, ..] some ? $" Did you mean {string.Join(" or ", some.Take(3))}?" : Hint(word, known);
-        return $"Unrecognized command or argument '{EventText.Printable(word)}'.{hint}";
+        return $"Unrecognized command or argument '{EventText.Printable(word)}'.{HintElsewhere(parent, word) ?? hint}";
     }
 
     /// <summary>Returns a suggestion to append to an error; empty if no known word is close.</summary>
@@ -56,8 +56,19 @@ internal static class UnknownArguments
     {
         var known = command.Options.Where(option => !option.Hidden).SelectMany(NamesOf).Append("--help")
             .Where(one => one.StartsWith("--", StringComparison.Ordinal));
-        return $"Unrecognized option '{EventText.Printable(name)}'.{Hint(name, known)}";
+        return $"Unrecognized option '{EventText.Printable(name)}'.{HintElsewhere(command, name) ?? Hint(name, known)}";
     }
+
+    // The job of these words belongs to a command in another place, which no similar spelling finds.
+    private static string? HintElsewhere(Command command, string word) => (CommandPage.PathOf(command), word) switch
+    {
+        ("massif", "people") => "user",
+        ("massif domain", "history") => "history",
+        ("massif command", "deny") => "block",
+        ("massif get", "sources") => "sources",
+        ("massif archive set", "--days" or "--channel" or "--default") => "retention set",
+        _ => null,
+    } is { } meant ? $" Did you mean massif {meant}?" : null;
 
     // An option with exactly one value accepts anything. In a list, a value that starts with "--" needs the form --option=VALUE.
     private static bool IsValueOf(Option? option, string text, IReadOnlyList<string> typed) =>
