@@ -67,7 +67,7 @@ internal sealed class DomainSession : OperationContext, IDisposable
     /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
     public bool IsUnsupported { get; private set; }
 
-    /// <summary>Gets what to do if the known description is below the floor; otherwise null. Catch up before relying on it.</summary>
+    /// <summary>Gets the remedy if the known description is below the floor; otherwise null. Catch up before relying on it.</summary>
     public string? FloorError => IsUnsupported ? null : FeatureLevels.FloorError(_domain.FeatureLevel);
 
     protected override string StatusAdvice => "See: massif status";

@@ -161,7 +161,7 @@ public sealed class SourceHost
     /// <summary>Gets which machine of a paired edge this is, 1 or 2; null if the edge has one machine.</summary>
     public byte? Machine => Parts.Machine;
 
-    /// <summary>Gets what the other machine of a paired edge needs.</summary>
+    /// <summary>Gets the state that the other machine of a paired edge needs.</summary>
     public PairedSource Pair { get; }
 
     /// <summary>Gets the handlers for other types of envelope, which all streams of the edge share.</summary>

@@ -52,7 +52,7 @@ public class AgreedFeed : StoredState, IOrderedApplication, IOutputStore
     /// <inheritdoc cref="FeedParts.Topics"/>
     internal AgreedTopics? Topics => _parts.Topics;
 
-    /// <summary>Gets what computes <see cref="Selections"/> for the default tenant; null if this feed takes no prepared batches.</summary>
+    /// <summary>Gets the source of <see cref="Selections"/> for the default tenant; null if this feed takes no prepared batches.</summary>
     internal PreparedBatches? Selector => _parts.Ledger is null ? null : _parts.PreparedOf(0);
 
     /// <summary>Gets what outputs select from the recent batches.</summary>

@@ -17,15 +17,15 @@ public sealed class FeedParts
     /// <summary>Gets the deadlines, and the count of events that miss them; null at feature level 1.</summary>
     internal LateEvents? Late { get; init; }
 
-    /// <summary>Gets what records each entry in the ledger; null at feature level 1.</summary>
+    /// <summary>Gets the writer that records each entry in the ledger; null at feature level 1.</summary>
     internal LedgerWriter? Ledger { get; init; }
 
     /// <summary>Gets the table that selects the messages for subscribers; null at feature level 1.</summary>
     internal AgreedTopics? Topics { get; init; }
 
-    /// <summary>Gets what returns the prepared batches of the tenant with a number; it returns null for nobody.</summary>
+    /// <summary>Gets the lookup of a tenant's prepared batches by its number; it returns null for nobody.</summary>
     internal Func<ushort, PreparedBatches?> PreparedOf { get; init; } = static _ => null;
 
-    /// <summary>Gets what lists the outputs of the tenants other than the default one.</summary>
+    /// <summary>Gets the function that lists the outputs of the tenants other than the default one.</summary>
     internal Func<IEnumerable<IOutputStore>> OutputsOfTenants { get; init; } = static () => [];
 }

@@ -61,7 +61,7 @@ public abstract class ModuleSet
     /// <summary>Gets the preparation of this tenant's batches, which all its applications share.</summary>
     internal PreparedBatches Prepared { get; }
 
-    /// <summary>Gets what the other tenants share. Only the default tenant has it.</summary>
+    /// <summary>Gets the scratch space that the other tenants share. Only the default tenant has it.</summary>
     internal TenantScratch? ScratchOfTenants { get; }
 
     /// <summary>Gets the default tenant's modules, which these must be, and those of all other tenants.</summary>
