@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
+using Massif.Domain;
 
 namespace Massif.Benchmarks;
 
@@ -15,9 +16,7 @@ internal sealed class OperatorClient : IDisposable
     public OperatorClient(BenchDomain domain)
     {
         _certificate = X509Certificate2.CreateFromPemFile(domain.OperatorFile("cert.pem"), domain.OperatorFile("key.pem"));
-        var replicas = domain.Domain.Replicas.Select(
-            node => new ReplicaAddress(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey });
-        Voting = new(new(domain.Domain.Name, domain.Domain.Quorums.Faults, [.. replicas], _certificate));
+        Voting = new(ClientOptions.For(domain.Domain, _certificate, DomainTenant.DefaultName));
     }
 
     /// <summary>Gets the client.</summary>

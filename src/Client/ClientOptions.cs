@@ -21,11 +21,13 @@ public sealed record ReplicaAddress(string Id, string Host, int Port)
 /// <param name="Faults">f, the number of replicas that may be Byzantine. An answer of f+1 identical replicas is accepted.</param>
 /// <param name="Replicas">All replicas, in the order of the domain description.</param>
 /// <param name="Certificate">The operator's certificate with its key.</param>
+/// <param name="Tenant">The tenant for which the client reads and signs. The known description may not have it yet.</param>
 public sealed record ClientOptions(
     string Domain,
     int Faults,
     IReadOnlyList<ReplicaAddress> Replicas,
-    X509Certificate2 Certificate)
+    X509Certificate2 Certificate,
+    string Tenant)
 {
     /// <summary>Gets how long a replica may take before it counts as silent. Default 2 s.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(2);
@@ -58,9 +60,6 @@ public sealed record ClientOptions(
 
     /// <summary>Gets the pause before a broken live stream is opened again. Default 500 ms.</summary>
     public TimeSpan RetryPause { get; init; } = TimeSpan.FromMilliseconds(500);
-
-    /// <summary>Gets the tenant for which the client reads and signs.</summary>
-    public string Tenant { get; init; } = DomainTenant.DefaultName;
 
     /// <summary>Gets whether the domain restricts this operator to channels, so that the cores deny requests for other data.</summary>
     public bool IsRestricted { get; init; }
@@ -105,9 +104,9 @@ public sealed record ClientOptions(
     /// <summary>Gets whether epochs end without anybody's action, so that all cores can be briefly unavailable at any time.</summary>
     internal bool ExpectsRenewals => Follower is { Current.HasWardens: true };
 
-    /// <summary>Returns the default options for the cores of a domain description.</summary>
-    public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate) =>
-        new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate);
+    /// <summary>Returns the default options for a tenant at the cores of a domain description.</summary>
+    public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate, string tenant) =>
+        new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate, tenant);
 
     /// <summary>Returns these options for the cores of another epoch.</summary>
     public ClientOptions In(DomainDescription domain) =>

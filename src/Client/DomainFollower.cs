@@ -29,7 +29,7 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
     public SignedText? CurrentText => _signed;
 
     /// <summary>Gets the options of a client for the current cores.</summary>
-    public ClientOptions Options => ClientOptions.For(_current, certificate) with { Follower = this };
+    public ClientOptions Options => ClientOptions.For(_current, certificate, DomainTenant.DefaultName) with { Follower = this };
 
     /// <summary>Gets the callback that stores new descriptions, oldest first. After an I/O error, the next call repeats them.</summary>
     public Action<IReadOnlyList<ChainStep>>? Remember { get; init; }
@@ -60,7 +60,7 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
     {
         while (_current is var present && present.Epoch <= epoch)
         {
-            using var client = new VotingClient(ClientOptions.For(present, certificate));
+            using var client = new VotingClient(ClientOptions.For(present, certificate, DomainTenant.DefaultName));
             while (_current == present && (await ChainClient.IsCurrentAsync(client, present, cancel) || !await CatchUpAsync(cancel)))
                 await Task.Delay(Poll, cancel);
         }

@@ -17,16 +17,17 @@ public static class OutputTest
     /// <param name="cancel">Ends the attempt.</param>
     /// <returns>Where it went to.</returns>
     /// <exception cref="DestinationException">The other side did not take it.</exception>
-    public static Task<string> RunAsync(OutputDefinition output, TimeProvider time, CancellationToken cancel) =>
+    public static Task<string> RunAsync(TenantOutput output, TimeProvider time, CancellationToken cancel) =>
         RunAsync(output, time, limit: null, cancel);
 
     /// <summary>The same, within the addresses that a tenant may reach.</summary>
-    internal static async Task<string> RunAsync(OutputDefinition output, TimeProvider time, AddressLimit? limit, CancellationToken cancel)
+    internal static async Task<string> RunAsync(TenantOutput output, TimeProvider time, AddressLimit? limit, CancellationToken cancel)
     {
         var (options, format) = OutputSettings.Of(output);
         if (options is FileDestinationOptions)
             throw new DestinationException($"{options.Target} cannot be tested: only the gateway may write to it. See: massif output ls");
-        await using var destination = options.Create(new(output.Name, Path.GetTempPath(), time, NullLogger.Instance) { Limit = limit });
+        var context = new DestinationContext(output.Name, output.Tenant, Path.GetTempPath(), time, NullLogger.Instance) { Limit = limit };
+        await using var destination = options.Create(context);
         if (destination is TicketDestination tickets) return $"{options.Target} as ticket {await tickets.TestAsync(cancel)}";
         if (destination is NotifyingDestination people) await people.TestAsync(cancel);
         else if (destination is PagerDutyDestination pager) await pager.TestAsync(cancel);

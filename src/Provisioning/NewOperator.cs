@@ -26,11 +26,11 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     public string? Organization { get; init; }
 
     /// <summary>Gets the tenant to which it is confined; null for an operator of the provider.</summary>
-    public string? Tenant { get; init; }
+    public required string? Tenant { get; init; }
 
     /// <summary>Makes an operator with new keys.</summary>
-    public static NewOperator Make(DomainDescription domain, string id, OperatorRole role) =>
-        new(id, domain.Name, role, OperatorKeys.Create());
+    public static NewOperator Make(DomainDescription domain, string id, OperatorRole role, string? tenant) =>
+        new(id, domain.Name, role, OperatorKeys.Create()) { Tenant = tenant };
 
     /// <summary>Gets its entry in the description.</summary>
     public DomainOperator Operator =>

@@ -34,7 +34,7 @@ public sealed class LedgerClientTests
             var addresses = cores.Select((core, i) =>
                 new ReplicaAddress(core.Id, $"{OwnAddress.Value}", servers[i].Port) { PublicKey = core.PublicKey });
             using var client = new VotingClient(
-                new("test", 1, [.. addresses], certificates.Operator()) { Timeout = Wait.Hang, LongestTimeout = Wait.Hang });
+                new("test", 1, [.. addresses], certificates.Operator(), "default") { Timeout = Wait.Hang, LongestTimeout = Wait.Hang });
             var warnings = new List<string>();
             var (proof, _) = await new LedgerClient(client, domain) { OnWarning = warnings.Add }.ProveAsync(Id, default);
             Assert.Equal((proven, warns), (proof.Index, warnings.Count > 0));

@@ -6,7 +6,7 @@ namespace Massif.Client.Tests;
 public sealed class ProcessVoteTests
 {
     private static readonly ClientOptions Options = new(
-        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!);
+        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!, "default");
 
     [Theory]
     [InlineData(7, 7, 7)]

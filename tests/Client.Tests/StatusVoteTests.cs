@@ -7,7 +7,7 @@ namespace Massif.Client.Tests;
 public sealed class StatusVoteTests
 {
     private static readonly ClientOptions Options = new(
-        "test", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "127.0.0.1", i))], null!);
+        "test", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "127.0.0.1", i))], null!, "default");
 
     [Theory]
     // All equal; one behind; two behind: the result is the seq that f+1 replicas have.

@@ -16,7 +16,7 @@ public sealed class PeopleTests : IDisposable
     public PeopleTests()
     {
         _before = DomainDescription.Load(_made.At("domain.yaml")).Domain!;
-        _console = NewOperator.Make(_before, "console1", OperatorRole.Console);
+        _console = NewOperator.Make(_before, "console1", OperatorRole.Console, tenant: null);
         var text = DomainText.Of(DomainEdit.Next(_before, [.. _before.Operators, _console.Operator]));
         _domain = DomainDescription.Parse(text).Domain!;
     }
@@ -62,7 +62,7 @@ public sealed class PeopleTests : IDisposable
     [Fact]
     public void A_removed_operator_can_neither_sign_nor_read()
     {
-        using var bob = NewOperator.Make(_before, "bob", OperatorRole.Analyst);
+        using var bob = NewOperator.Make(_before, "bob", OperatorRole.Analyst, tenant: null);
         using var authority = CertificateAuthority.FromPem(
             "acme", File.ReadAllText(_made.At("ca.pem")), File.ReadAllText(_made.At("ca.key")));
         using var certificate = authority.Issue(bob.CertificateKey, bob.CertificateRole, bob.Id, DateTimeOffset.UtcNow);

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Client;
+using Massif.Domain;
 using Massif.Mis.Core;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;
@@ -50,7 +51,8 @@ public sealed class TestReplicas : IAsyncDisposable
             {
                 PublicKey = all.Domain.Domain[new((ushort)i)].PublicKey,
             })],
-            all.Domain.Operator())
+            all.Domain.Operator(),
+            DomainTenant.DefaultName)
         {
             Timeout = Wait.Hang,
             LongestTimeout = Wait.Hang,

@@ -84,9 +84,7 @@ internal sealed class LiveDomain : IAsyncDisposable
         Client?.Dispose();
         Description = DomainDescription.Load(Path.Combine(Home, "domain.yaml")).Domain!;
         foreach (var node in Description.Members) _options[node.Id] = NodeOptions.Load(NodeFile(node.Id), EdgeOptions.Read).Options!;
-        var replicas = Description.Replicas.Select(node =>
-            new ReplicaAddress(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey });
-        _client = new(Description.Name, Description.Quorums.Faults, [.. replicas], _operator)
+        _client = ClientOptions.For(Description, _operator, DomainTenant.DefaultName) with
         {
             Timeout = Wait.Hang,
             LongestTimeout = Wait.Hang,

@@ -71,7 +71,7 @@ public sealed class VectorTests
         var (stated, result) = (Ours.State(batch, "core1", "core2"), ResultOf("edge1/7/21/2", Line));
         var data = stated.Data;
 
-        Add("alarm", alarm, ResultOf(new(LeafKind.Alarm, TestLedger.Time + 1, ledger.Bodies[1].Data)));
+        Add("alarm", alarm, ResultOf(new(LeafKind.Alarm, "default", TestLedger.Time + 1, ledger.Bodies[1].Data)));
         Add("batch", batch, result, "holder");
         Add("batch-striped", await ledger.ProveEventAsync(seal + 1, 0, whole, "events", 1, signed), ResultOf("edge1/7/23/1", Line));
         Add("statement", stated, result);

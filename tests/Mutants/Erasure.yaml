@@ -262,7 +262,7 @@
 - name: One closed archive delays the scheduled searches of all tenants
   patches:
     - file: src/Mis.Core/Ledgers/KnownRedactions.cs
-      find: '!hidden.Except.Contains(tenant)'
+      find: '!hidden.Except.Contains(tenant.Number)'
       replace: 'hidden.Except.Count == 0'
   test: ErasedQuoteTests.An_archive_that_is_not_open_delays_only_the_searches_of_its_tenant
 

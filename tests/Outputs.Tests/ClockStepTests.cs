@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 using Massif.Outputs.Tests.Destinations.Http;
 using Massif.Outputs.Tests.Tickets;
@@ -28,7 +29,8 @@ public sealed class ClockStepTests : IDisposable
     {
         await using var receiver = await HttpReceiver.StartAsync(_ => new(200));
         var options = OutputSettings.Of(TicketRig.Read($"{{kind: webhook, url: '{receiver.Url}'}}").Output).Options;
-        await using var destination = (ITimedDestination)options.Create(new("soc", _folder, _time, NullLogger.Instance));
+        await using var destination =
+            (ITimedDestination)options.Create(new("soc", DomainTenant.Default, _folder, _time, NullLogger.Instance));
         await destination.OpenAsync(default, default);
         await destination.WriteAsync([new(new("alarm/1"), Samples.Received, Samples.Alarm().ToBytes(isDescribed: true))], default);
         _time.Wall -= TimeSpan.FromMinutes(30);

@@ -1,5 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Outputs.Tests;
 
@@ -11,7 +12,7 @@ internal static class Definitions
     /// <summary>Returns a checked output and its errors. The cores must accept it even if it has some.</summary>
     /// <param name="to">The entries of <c>to</c>, in flow style.</param>
     /// <param name="format">The format; null for the default.</param>
-    public static (OutputDefinition Output, IReadOnlyList<ConfigError> Errors) Check(string to, string? format = null)
+    public static (TenantOutput Output, IReadOnlyList<ConfigError> Errors) Check(string to, string? format = null)
     {
         var errors = new ConfigErrors();
         var formatLine = format is null ? "" : $"    format: {format}\n";
@@ -19,6 +20,6 @@ internal static class Definitions
         var outputs = OutputList.Parse("outputs", text, errors);
         Assert.Empty(errors.Items);
         OutputSettings.Check(outputs!);
-        return (outputs!.Outputs[0], errors.Items);
+        return (outputs!.Outputs[0].In(DomainTenant.Default), errors.Items);
     }
 }

@@ -12,7 +12,7 @@ internal sealed record InviteRequest(
     string[]? Paths = null)
 {
     /// <summary>Gets the tenant of the agents' events, if the provider invites them to a shared edge.</summary>
-    public string? Tenant { get; init; }
+    public required string? Tenant { get; init; }
 }
 
 /// <summary>A token and the command that asks for it. If there is a proposal, it works once that is applied.</summary>

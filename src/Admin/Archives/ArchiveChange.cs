@@ -20,7 +20,7 @@ internal sealed record ArchivePlan(
 internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, bool force)
 {
     /// <summary>Gets the tenant whose retention changes. Only the default one has a cold store.</summary>
-    public string Tenant { get; init; } = DomainTenant.DefaultName;
+    public required string Tenant { get; init; }
 
     private int Faults => session.Domain.Quorums.Faults;
 

@@ -12,7 +12,7 @@ internal static class OperatorMembership
     /// <summary>Adds operators with one role.</summary>
     public static async Task<ChangeResult> AddAsync(
         DomainSession session, OperatorRole role, string[] ids, string[] channels, IReadOnlyDictionary<PortKind, int> requested,
-        string? organization, bool yes, CancellationToken cancel, string? tenant = null)
+        string? organization, string? tenant, bool yes, CancellationToken cancel)
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             throw Failure.Invalid($"The domain has no channel {unknown}.");
@@ -32,12 +32,11 @@ internal static class OperatorMembership
 
                 var port = role == OperatorRole.Console ? ports.Take(PortKind.Console, "127.0.0.1", id) : 0;
                 if (ports.Error is { } conflict) throw Failure.Invalid(conflict);
-                made.Add(NewOperator.Make(session.Domain, id, role) with
+                made.Add(NewOperator.Make(session.Domain, id, role, tenant) with
                 {
                     ConsolePort = port,
                     Channels = [.. channels.Distinct()],
                     Organization = organization,
-                    Tenant = tenant,
                 });
             }
 

@@ -13,7 +13,7 @@ internal sealed record FleetMember(
     long? SilentSeconds = null, string? Version = null, long? Backlog = null, long? Revision = null, string? Error = null)
 {
     /// <summary>Gets the tenant of an agent's events at a shared edge; null for the owner of the edge.</summary>
-    public string? Tenant { get; init; }
+    public required string? Tenant { get; init; }
 
     public string EnrolledText() => Enrolled ? "yes" : Retired ? "retired" : "no";
 
@@ -76,8 +76,9 @@ internal sealed class FleetOverview
                 Agents.Add(MarkIfDown(agent, up));
             }
 
-            var plain = heard.Values.Select(one =>
-                Join(new(one.Name, edge, null, Enrolled: false, RolloutState.LocalOnly) { Retired = retired.Contains(one.Name) }, one));
+            var plain = heard.Values.Select(one => Join(
+                new(one.Name, edge, null, Enrolled: false, RolloutState.LocalOnly) { Tenant = null, Retired = retired.Contains(one.Name) },
+                one));
             Agents.AddRange(plain.Select(agent => MarkIfDown(agent, up)));
         }
 
@@ -136,7 +137,10 @@ internal sealed class FleetOverview
 
     private void AddMachine(string edge, int machine, FleetInventory? report)
     {
-        var member = new FleetMember(machine > 0 ? $"{edge} (machine {machine})" : edge, edge, null, Enrolled: false, RolloutState.Unknown);
+        var member = new FleetMember(machine > 0 ? $"{edge} (machine {machine})" : edge, edge, null, Enrolled: false, RolloutState.Unknown)
+        {
+            Tenant = null,
+        };
         _machines.Add(report is null ? member : Judge(member, FleetApi.EdgePrefix + edge, report.Configuration));
         if (report is null) Gaps.Add((edge, $"{member.Name} has no recent confirmed report, so its agents are unknown."));
         else if (report.Omitted > 0) Gaps.Add((edge, $"{member.Name} omitted {report.Omitted} agents that did not fit in its report."));

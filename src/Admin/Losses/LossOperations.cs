@@ -24,8 +24,7 @@ internal static class LossOperations
 
     /// <summary>Returns the losses that are not written off.</summary>
     /// <remarks>Without a tenant, the context's applies. The losses of the default one then include those of all.</remarks>
-    public static async Task<DomainLosses> ReadLossesAsync(
-        this OperationContext context, CancellationToken cancel, string? tenant = null)
+    public static async Task<DomainLosses> ReadLossesAsync(this OperationContext context, string? tenant, CancellationToken cancel)
     {
         var losses = await GetLossesAsync(context, tenant, cancel);
         return losses is { IsKnown: false, Open: [] } ? throw context.Unknown("what their archives lack") : losses;
@@ -58,7 +57,7 @@ internal static class LossOperations
 
     /// <summary>Returns the losses that remain after a write-off, which some cores apply after f + 1 have confirmed it.</summary>
     public static async Task<DomainLosses> AwaitWrittenOffAsync(
-        this OperationContext context, IReadOnlyList<HistoryLoss> writtenOff, CancellationToken cancel, string? tenant = null)
+        this OperationContext context, IReadOnlyList<HistoryLoss> writtenOff, string? tenant, CancellationToken cancel)
     {
         for (var attempt = 1; ; attempt++)
         {

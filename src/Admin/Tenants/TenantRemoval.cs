@@ -177,7 +177,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
             foreach (var some in indexes.Chunk(Erasure.IndexesMax))
                 await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some) { Tenant = name }}", cancel);
             foreach (var some in earlier.Chunk(Erasure.IndexesMax))
-                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel);
+                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some) { Tenant = DomainTenant.DefaultName }}", cancel);
         }
         catch (OperationException refusal) when (refusal.Kind == FailureKind.NotDone)
         {

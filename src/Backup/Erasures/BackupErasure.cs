@@ -61,7 +61,7 @@ internal sealed class BackupErasure(DomainSession session, string directory, IEr
         _found = await Task.Run(() => _search.Find(_question, selection, cancel), cancel);
 
         var (redactions, _) = await RedactionMark.ReadAsync(ledger, backup.Redactions, ledger.Tree.Head.Size, cancel);
-        var erased = ErasedSet.Of(redactions.EventsOf(session.View!.Tenant.Number));
+        var erased = ErasedSet.Of(redactions.EventsOf(session.View!.Tenant));
         var older = _found.Where(one => !erased.Contains(one.Position, one.Id.Index))
             .ExceptBy(onCores.Select(one => one.Id), one => one.Id).ToList();
         session.Say(Invariant($"Matching events in {directory}: {_found.Count}. Not on the cores, and not erased before: {older.Count}."));

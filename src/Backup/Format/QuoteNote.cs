@@ -10,7 +10,7 @@ namespace Massif.Backup;
 /// <param name="Time">Its agreed time.</param>
 /// <param name="Tenant">The number of its tenant.</param>
 /// <param name="Quotes">The audit records and alarms; null for none.</param>
-internal sealed record QuoteNote(string Origin, long Leaf, DateTimeOffset Time, int Tenant, ErasedQuotes? Quotes = null)
+internal sealed record QuoteNote(string Origin, long Leaf, DateTimeOffset Time, ushort Tenant, ErasedQuotes? Quotes = null)
 {
     /// <summary>Creates the note for a leaf. Cores that refuse a whole erasure write no such leaf.</summary>
     /// <exception cref="LedgerGapException">The ledger is not available.</exception>

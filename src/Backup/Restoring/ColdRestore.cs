@@ -26,7 +26,7 @@ internal sealed class ColdRestore(
     private readonly ConcurrentDictionary<string, string?> _errors = new();
 
     /// <summary>Gets the tenant. A backup refers only to objects of the default one, and copies the events of the others.</summary>
-    public string Tenant { get; init; } = DomainTenant.DefaultName;
+    public required string Tenant { get; init; }
 
     private bool IsDefault => Tenant == DomainTenant.DefaultName;
 

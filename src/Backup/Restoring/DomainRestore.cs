@@ -85,7 +85,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             await BeginAsync(cancel);
         session.StopIfDryRun("upload the rest of the backup");
         var newer = PendingRestore.Read(session)?.Newer ?? NewerHistory.None;
-        var plan = newer.PlanFor(backup.Manifest);
+        var plan = newer.PlanFor(backup.Manifest, DomainTenant.DefaultName);
         var ofTenants = session.Domain.PresentTenants().Skip(1)
             .ToDictionary(tenant => tenant.Name, tenant => newer.PlanFor(backup.Manifest, tenant.Name));
         var manifest = backup.Manifest;
@@ -145,7 +145,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var nodes = made.Aggregate(present.Nodes, (all, one) => DomainEdit.Add(all, one.Node with { Since = present.Epoch + 1 }));
             var notes = backup.Manifest.Attestation.ToNotes().ToList();
             if (newer.Objects.Count > 0 || newer.Tenants is not null)
-                notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
+                notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest, DomainTenant.DefaultName).LastPosition));
             var operators = LaterOperators.Find(present, [newer.Newest, .. options.Descriptions], id);
             var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes, operators);
             if (operators is not null && DomainChange.Errors(present, next) is [var error, ..])

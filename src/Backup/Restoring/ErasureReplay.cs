@@ -25,8 +25,8 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private readonly Dictionary<string, List<ErasedEvents>> _due = []; // By tenant.
     private readonly List<LaterRedaction> _later = []; // Of batches that the states lack, and that edges may resend.
     private readonly HashSet<(ulong Position, int Index)> _unmatched = [];
-    private readonly HashSet<(int Tenant, EventId? Batch)> _absent = []; // Their lines can return with new IDs.
-    private readonly HashSet<int> _withUnknownQuotes = []; // Tenants.
+    private readonly HashSet<(ushort Tenant, EventId? Batch)> _absent = []; // Their lines can return with new IDs.
+    private readonly HashSet<ushort> _withUnknownQuotes = []; // Tenants.
     private readonly QuoteReplay _quotes = new(session, states);
     private readonly EntryReplay _entries = new(session, states);
     private HashSet<string> _filtered = []; // The former IDs of the lines that edges discard.
@@ -46,12 +46,12 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     /// <exception cref="IOException">The ledger or the domain directory cannot be read.</exception>
     public async Task FindDueAsync(CancellationToken cancel)
     {
-        var due = new List<(int Tenant, ErasedEvents Events)>();
+        var due = new List<(ushort Tenant, ErasedEvents Events)>();
         foreach (var state in states) due.AddRange(await FindDueAsync(state, cancel));
         foreach (var own in due.GroupBy(one => one.Tenant, one => one.Events))
         {
             // A tenant that is newer than the backup has no events.
-            if (session.Domain.TenantAt((ushort)own.Key) is not { IsRemoved: false } tenant) continue;
+            if (session.Domain.TenantAt(own.Key) is not { IsRemoved: false } tenant) continue;
             AddDue(tenant.Name, own);
         }
 
@@ -139,8 +139,8 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
                 + "To erase those, run that erasure again.");
         }
 
-        IEnumerable<string> NamesOf(IEnumerable<int> numbers) => numbers.Distinct().Order()
-            .Select(number => session.Domain.TenantAt((ushort)number)).Where(one => one is { IsRemoved: false }).Select(one => one!.Name);
+        IEnumerable<string> NamesOf(IEnumerable<ushort> numbers) => numbers.Distinct().Order()
+            .Select(session.Domain.TenantAt).Where(one => one is { IsRemoved: false }).Select(one => one!.Name);
     }
 
     private async Task<LedgerReader> OpenLedgerAsync(VotingClient client, CancellationToken cancel)
@@ -157,7 +157,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
 
     private IEnumerable<LaterRedaction> LaterOf(ResumedState state, ErasureNote note)
     {
-        if (session.Domain.TenantAt((ushort)note.Tenant) is not { IsRemoved: false } tenant) yield break;
+        if (session.Domain.TenantAt(note.Tenant) is not { IsRemoved: false } tenant) yield break;
         foreach (var one in note.Redactions)
         {
             if (one.Batch is not { } batch || !Lacks(state, note, batch)) continue;
@@ -177,7 +177,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
     private async Task<Redactions> ReadRedactionsAsync(LedgerReader reader, CancellationToken cancel) =>
         (await RedactionMark.ReadAsync(reader, Earliest.Redactions, reader.Tree.Head.Size, cancel)).All;
 
-    private async Task<List<(int Tenant, ErasedEvents Events)>> FindDueAsync(ResumedState state, CancellationToken cancel)
+    private async Task<List<(ushort Tenant, ErasedEvents Events)>> FindDueAsync(ResumedState state, CancellationToken cancel)
     {
         var saved = new SavedErasures(session.Home);
         var notes = saved.Read(state.Time);
@@ -185,7 +185,7 @@ internal sealed class ErasureReplay(DomainSession session, IReadOnlyList<Resumed
         using var client = session.Connect();
         var reader = await OpenLedgerAsync(client, cancel);
         var (done, _) = await RedactionMark.ReadAsync(reader, state.Redactions, reader.Tree.Head.Size, cancel);
-        var due = new List<(int, ErasedEvents)>();
+        var due = new List<(ushort, ErasedEvents)>();
         foreach (var note in notes)
         {
             _later.AddRange(LaterOf(state, note));

@@ -89,7 +89,7 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
         static IReadOnlyList<string> LinesOf(NewerObjects newer) => [.. newer.Plan.Objects.Select(entry => entry.ToLine())];
     }
 
-    public RestorePlan PlanFor(Manifest manifest, string tenant = DomainTenant.DefaultName)
+    public RestorePlan PlanFor(Manifest manifest, string tenant)
     {
         var own = tenant == DomainTenant.DefaultName ? Objects : Tenants?.GetValueOrDefault(tenant) ?? [];
         _lastPosition ??= Objects.Concat(Tenants?.Values.SelectMany(lines => lines) ?? []).Max(line => (ulong?)Parse(line).Last) ?? 0;

@@ -46,7 +46,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
             await Later.WithholdAsync(cores, client, cancel);
         }
 
-        var cold = new ColdRestore(session, backup, options, newer, Replacements ?? []);
+        var cold = new ColdRestore(session, backup, options, newer, Replacements ?? []) { Tenant = DomainTenant.DefaultName };
         var ofTenants = Tenants.Where(tenant => tenant.Value.Objects.Count > 0)
             .Select(tenant => new ColdRestore(session, backup, options, tenant.Value, []) { Tenant = tenant.Key }).ToList();
         var missing = new MissingPeriods(session, Manifest, newer)

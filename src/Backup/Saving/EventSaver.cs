@@ -29,7 +29,7 @@ internal sealed class EventSaver(
     /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
     public async Task SaveAsync(CancellationToken cancel)
     {
-        _erased = ErasedSet.Of(run.Redacted.EventsOf(run.Tenant.Number));
+        _erased = ErasedSet.Of(run.Redacted.EventsOf(run.Tenant));
         var seals = new SealCheck(() => ledger, run.Tenant) { ReadRedactions = () => run.Redacted }.With(Seals);
         var fetcher = new CopyFetcher(
             [.. CopySource.OfCores(client, domain)], Faults, seals,

@@ -23,7 +23,10 @@ internal static class AgentInviteCommand
         {
             var request = new InviteRequest(
                 parse.GetValue(edge), parse.GetValue(group) ?? "default", parse.GetValue(uses) ?? 1, parse.GetValue(expires) ?? "1d",
-                parse.GetValue(address), parse.GetValue(paths));
+                parse.GetValue(address), parse.GetValue(paths))
+            {
+                Tenant = null,
+            };
             var (token, line, proposal) = await CreateAsync(session, request, cancel);
             var (id, end) = (token.ToInvitation().Id(), token.Expires.UtcDateTime);
             var created = new { id, token = token.Encode(), command = line, edge = token.Edge, group = token.Group, expires = end };

@@ -47,7 +47,8 @@ internal static class ArchiveSettingCommands
             "6: The change is a proposal that needs more signatures.");
         foreach (var option in options.All.Concat([force, json, yes, Confirmation.DryRunOption()])) command.Add(option);
         command.Bind((parse, session, cancel) => RunAsync(
-            session, new(session, options.Read(parse), parse.GetValue(force)), parse.GetValue(json), _ => parse.GetValue(yes), cancel));
+            session, new(session, options.Read(parse), parse.GetValue(force)) { Tenant = DomainTenant.DefaultName },
+            parse.GetValue(json), _ => parse.GetValue(yes), cancel));
         return command.WithExamples("massif archive set --cold s3://logs/massif --cold-key cold.key --object-lock");
     }
 

@@ -4,6 +4,7 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Telemetry;
@@ -34,9 +35,7 @@ internal sealed class DomainObserver : IDisposable
         _domain = domain;
         string Mine(string file) => Path.Combine(domain.OperatorDirectory, file);
         _certificate = X509Certificate2.CreateFromPemFile(Mine("cert.pem"), Mine("key.pem"));
-        var replicas = domain.Domain.Replicas.Select(node =>
-            new ReplicaAddress(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey });
-        Client = new(domain.Domain.Name, domain.Domain.Quorums.Faults, [.. replicas], _certificate) { Timeout = TimeLimit };
+        Client = ClientOptions.For(domain.Domain, _certificate, DomainTenant.DefaultName) with { Timeout = TimeLimit };
         _client = new(Client);
         _firewall = new(domain.Edges[0]);
     }

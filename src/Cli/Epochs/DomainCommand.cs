@@ -162,7 +162,7 @@ internal static class DomainCommand
                 var what = Enum.Parse<OperatorRole>(operatorRole ?? "console", ignoreCase: true);
                 return await OperatorMembership.AddAsync(
                     session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(organization),
-                    parse.GetValue(yes), cancel, TenantChange.TenantOfOperator(session, parse.GetValue(tenants) ?? []));
+                    TenantChange.TenantOfOperator(session, parse.GetValue(tenants) ?? []), parse.GetValue(yes), cancel);
             }
 
             if (parse.GetValue(role) == "channel")

@@ -155,7 +155,8 @@ internal static class OutputCommand
 
             if (id is null) return await OutputTrial.RunAsync(parse, destination, ContentFor(destination), cancel);
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-            return await OutputTrial.RunAsync(parse, OutputOperations.Find(await OutputOperations.ReadAsync(session, cancel), id), cancel);
+            var output = OutputOperations.Find(await OutputOperations.ReadAsync(session, cancel), id);
+            return await OutputTrial.RunAsync(parse, output.In(session.View!.Tenant), cancel);
         });
         return command.WithExamples(
             "massif output test night",

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs;
 
 namespace Massif.Cli;
@@ -15,11 +16,11 @@ internal static class OutputTrial
         var errors = new ConfigErrors();
         var text = OutputEdit.Add(OutputList.Empty, [("name", "test"), ("gateway", "test"), ("send", content)], to[0], to.Skip(1));
         var list = OutputEdit.Check("outputs", text, errors) ?? throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
-        return await RunAsync(parse, list.Outputs[0], cancel);
+        return await RunAsync(parse, list.Outputs[0].In(DomainTenant.Default), cancel);
     }
 
     /// <summary>Tests an output.</summary>
-    public static async Task<int> RunAsync(ParseResult parse, OutputDefinition output, CancellationToken cancel)
+    public static async Task<int> RunAsync(ParseResult parse, TenantOutput output, CancellationToken cancel)
     {
         try
         {

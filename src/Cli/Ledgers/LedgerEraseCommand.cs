@@ -41,7 +41,7 @@ internal static class LedgerEraseCommand
                 return await TenantAudit.EraseAsync(parse, ledger.Session, parse.GetValue(entries)!, parse.GetValue(yes), cancel);
             var byTenant = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
             var indexes = byTenant.SelectMany(own => own).Order().ToList();
-            ledger.Session.Say($"This permanently deletes the content of these entries: {new Erasure(indexes).List}.");
+            ledger.Session.Say($"This permanently deletes the content of these entries: {Erasure.ListOf(indexes)}.");
             ledger.Session.Confirm(parse.GetValue(yes));
             var code = ExitCodes.Ok;
             var erasures = from own in byTenant

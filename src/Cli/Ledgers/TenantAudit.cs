@@ -27,7 +27,7 @@ internal static class TenantAudit
         var own = (await ReadAsync(session, cancel)).Where(one => entries.Contains(one.Index)).Select(LedgerRecordSearch.ToErased).ToList();
         if (entries.Except(own.Select(one => one.Entry)).ToList() is [var other, ..])
             throw Failure.NotDone(Invariant($"Entry {other} is no audit record of {session.Tenant}. See: massif ledger ls --kind audit"));
-        session.Say($"This permanently deletes the content of these entries: {new Erasure(own.ConvertAll(one => one.Entry)).List}.");
+        session.Say($"This permanently deletes the content of these entries: {Erasure.ListOf(own.Select(one => one.Entry))}.");
         session.Confirm(yes);
         return await Report.StepAsync(parse, async () =>
         {

@@ -30,7 +30,7 @@ internal static class LossCommands
         command.Bind(async (parse, session, cancel) =>
         {
             if (parse.GetValue(compare)) await session.CompareColdStoreAsync(cancel);
-            var losses = await session.ReadLossesAsync(cancel);
+            var losses = await session.ReadLossesAsync(tenant: null, cancel);
             var open = losses.Open;
             if (open.Count == 0) await session.RequireColdAccessAsync(cancel);
             var writeOffs = await session.ReadWriteOffsAsync(cancel);
@@ -79,7 +79,7 @@ internal static class LossCommands
             var tenant = TenantOption.IsAll(parse) || session.Domain.Tenants.Count == 0 ? null : session.Tenant;
             session.Enter(DomainTenant.DefaultName); // The decision is the provider's, and each of its losses names the tenant.
             await session.CompareColdStoreAsync(cancel);
-            var losses = await session.ReadLossesAsync(cancel, tenant);
+            var losses = await session.ReadLossesAsync(tenant, cancel);
             var ranges = parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open;
             var open = LossOperations.Confine(ranges, tenant);
             if (open.Count == 0)
@@ -94,7 +94,7 @@ internal static class LossCommands
             await WarnOfLimitAsync(session, open.Count, cancel);
             session.Confirm(parse.GetValue(yes));
             await session.WriteOffAsync(open, parse.GetValue(reason)!, cancel);
-            var remaining = await session.AwaitWrittenOffAsync(open, cancel, tenant);
+            var remaining = await session.AwaitWrittenOffAsync(open, tenant, cancel);
             session.Show(string.Create(CultureInfo.InvariantCulture, $"Losses written off: {open.Count}."));
             if (remaining.Describe() is { } more) throw Failure.NotDone($"The write-off is recorded, but more {more}. Repeat the command.");
             if (!remaining.IsKnown) throw Failure.NotDone("The write-off is recorded, but too few cores have listed what remains.");

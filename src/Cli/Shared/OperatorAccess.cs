@@ -89,10 +89,10 @@ internal static class OperatorAccess
         if (!isOfLedger && domain.AllOperators().Any(one => one.Id == id && one.Role == OperatorRole.Holder))
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {id} is a holder, so the cores answer only its ledger requests.");
         var files = new DomainDirectory(directory);
-        options = ClientOptions.For(domain, certificate) with
+        var tenant = TenantOption.Choose(parse, domain.AllOperators().FirstOrDefault(one => one.Id == id)?.Tenant);
+        options = ClientOptions.For(domain, certificate, tenant) with
         {
             Follower = new(domain, certificate) { Remember = files.Follow, RememberCopy = files.FollowCopy },
-            Tenant = TenantOption.Choose(parse, domain.AllOperators().FirstOrDefault(one => one.Id == id)?.Tenant),
             IsRestricted = domain.AllOperators().Any(one => one.Id == id && one.Channels.Count > 0),
             OnSlow = note =>
             {

@@ -103,7 +103,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
                 continue;
             }
 
-            using var cores = new VotingClient(ClientOptions.For(next, client.Options.Certificate));
+            using var cores = new VotingClient(ClientOptions.For(next, client.Options.Certificate, DomainTenant.DefaultName));
             var responses = await new LedgerClient(cores, next).AskAllAsync(LedgerApi.Status.Path, cancel);
             if (responses.Count(one => one.Response.Bytes is not null && next.Find(one.Core)!.Since == next.Epoch) > next.Quorums.Faults)
                 return signed;

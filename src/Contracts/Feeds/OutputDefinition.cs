@@ -66,16 +66,10 @@ public enum OutputOrder : byte
 /// <param name="Content">What it sends.</param>
 /// <param name="Where">The condition for what it sends, in the language of rules; null for all.</param>
 /// <param name="To">The settings of the destination, with the key <c>kind</c>.</param>
-public sealed record OutputDefinition(string Name, string Gateway, OutputContent Content, string? Where, YamlMap To)
+public record OutputDefinition(string Name, string Gateway, OutputContent Content, string? Where, YamlMap To)
 {
     /// <summary>If an output writes nothing for so long although something waits, and is not paused, operators are told.</summary>
     public static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(60);
-
-    /// <summary>Gets the tenant whose records it sends. The text does not have it, because each tenant has a list of its own.</summary>
-    public DomainTenant Tenant { get; init; } = DomainTenant.Default;
-
-    /// <summary>Gets its name among the outputs of all tenants, for metrics and the provider's status.</summary>
-    public string QualifiedName => DomainTenant.Qualify(Tenant.Name, Name);
 
     /// <summary>Gets where it begins.</summary>
     public OutputStart From { get; init; }
@@ -105,11 +99,15 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     public bool IsOfBroker { get; private init; }
 
     /// <summary>Returns the built-in output that feeds the broker of a gateway. No operator can choose its name.</summary>
-    public static OutputDefinition OfBroker(string gateway)
+    public static TenantOutput OfBroker(string gateway)
     {
         var map = YamlDocument.Parse("broker", "kind: mqtt", new())!;
-        return new($"mqtt:{gateway}", gateway, OutputContent.Events, null, map) { Map = map, IsOfBroker = true };
+        var output = new OutputDefinition($"mqtt:{gateway}", gateway, OutputContent.Events, null, map) { Map = map, IsOfBroker = true };
+        return output.In(DomainTenant.Default);
     }
+
+    /// <summary>Returns it as an output of a tenant. The text names none, because each tenant has a list of its own.</summary>
+    public TenantOutput In(DomainTenant tenant) => new(this, tenant);
 
     /// <summary>Returns whether another definition sends the same from the cores.</summary>
     public bool SendsLike(OutputDefinition other) =>

@@ -12,10 +12,14 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
     public const int IndexesMax = 1_000;
 
     /// <summary>Gets the tenant of the entries. While there are legal holds, those of other tenants are not erased.</summary>
-    public string Tenant { get; init; } = DomainTenant.DefaultName;
+    public required string Tenant { get; init; }
 
     /// <summary>Gets the indexes, separated by commas.</summary>
-    public string List => string.Join(", ", Indexes.Select(index => index.ToString(CultureInfo.InvariantCulture)));
+    public string List => ListOf(Indexes);
+
+    /// <summary>Returns some indexes, separated by commas.</summary>
+    public static string ListOf(IEnumerable<long> indexes) =>
+        string.Join(", ", indexes.Select(index => index.ToString(CultureInfo.InvariantCulture)));
 
     /// <summary>Gets how the kind is shown.</summary>
     public static DecisionWording Wording { get; } = new(

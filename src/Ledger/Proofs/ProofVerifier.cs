@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 
@@ -7,16 +6,14 @@ namespace Massif.Ledger;
 
 /// <summary>What a valid proof establishes.</summary>
 /// <param name="Kind">One of <see cref="LeafKind"/>.</param>
+/// <param name="Tenant">The tenant to which it belongs.</param>
 /// <param name="Time">When the cores ordered it, in nanoseconds since 1970 UTC.</param>
 /// <param name="Content">The alarm or event as JSON, or the body of another entry.</param>
 /// <param name="OtherEvents">How many other events the proof discloses.</param>
-public sealed record ProvenEntry(string Kind, long Time, ReadOnlyMemory<byte> Content, int OtherEvents = 0)
+public sealed record ProvenEntry(string Kind, string Tenant, long Time, ReadOnlyMemory<byte> Content, int OtherEvents = 0)
 {
     /// <summary>Gets when other events were erased from its batch; null if none were. Only f + 1 cores vouch for the time before.</summary>
     public DateTimeOffset? Redacted { get; init; }
-
-    /// <summary>Gets the tenant to which it belongs.</summary>
-    public string Tenant { get; init; } = DomainTenant.DefaultName;
 
     /// <summary>Gets the ID of an alarm or an event; null for other kinds.</summary>
     public string? Id => Kind is LeafKind.Alarm or LeafKind.Event ? Subject.Of(Content.Span) : null;
@@ -37,9 +34,10 @@ public static class ProofVerifier
         Require(data.Statement is not null || data.Salt.Length == Body.SaltLength, "the salt has the wrong length");
         var (leaf, digest) = (Leaf.Parse(bytes), Digest.Of([.. data.Salt.Span, .. data.Body.Span]));
         Require(data.Sealed is not null || leaf.Commitment == digest, "the content is not what the leaf commits to");
-        var proven = data.Sealed is { } one ? VerifySealed(new(proof.Index, leaf), one, data) : new(leaf.Kind, leaf.Time, data.Body);
+        var proven = data.Sealed is { } one
+            ? VerifySealed(new(proof.Index, leaf), one, data)
+            : new(leaf.Kind, leaf.Tenant, leaf.Time, data.Body);
         Require(proof.IsIntact(policy), "its signatures and hashes are valid, but an unsigned part fails the checksum; get a fresh copy");
-        proven = proven with { Tenant = data.Sealed is null ? leaf.Tenant : SealedBatch.Parse(data.Sealed.Item).Tenant };
         return data.Sealed is not null && leaf.Kind == LeafKind.Redact ? proven with { Redacted = leaf.When } : proven;
     }
 
@@ -52,7 +50,7 @@ public static class ProofVerifier
         if (data.Statement is not null)
         {
             Require(Subject.Of(data.Body.Span) == (batch.Batch with { Index = one.Event }).ToString(), "the statement is of another event");
-            return new(LeafKind.Event, batch.Time, data.Body);
+            return new(LeafKind.Event, batch.Tenant, batch.Time, data.Body);
         }
 
         var content = ChannelContent.Read(one.Channel, data.Body);
@@ -60,7 +58,7 @@ public static class ProofVerifier
         Require(batch.Channels.Any(own => own.Channel == one.Channel && own.Digest == digest), "the events are not those of the batch");
         return one.Event is >= 0 and < BatchBuilder.EventsMax
             && content?.JsonOf(batch.Batch with { Index = one.Event }, batch.Cutoff) is { } json
-                ? new(LeafKind.Event, batch.Time, json, content.Events - 1)
+                ? new(LeafKind.Event, batch.Tenant, batch.Time, json, content.Events - 1)
                 : throw new FormatException("the batch has no such event in this channel");
     }
 

@@ -16,7 +16,7 @@ public sealed record RedactLeaf(long Index, Leaf Leaf)
     public long? Previous => Leaf.NumberAt(3) is >= 0 and var index ? index : null;
 
     /// <summary>Gets the number of the tenant.</summary>
-    public int Tenant => (int)Leaf.NumberAt(4);
+    public ushort Tenant => (ushort)Leaf.NumberAt(4);
 
     /// <summary>Returns the fields of a leaf whose body has the <see cref="Redaction.Line"/> of each redaction.</summary>
     public static IReadOnlyList<string> FieldsOf(long erasure, long? previous, DomainTenant tenant, ReadOnlySpan<byte> body)

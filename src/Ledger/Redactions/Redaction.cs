@@ -27,7 +27,7 @@ public sealed record Redaction(ulong Position, string Channel, ImmutableArray<us
     public SealedBatch? Batch { get; init; }
 
     /// <summary>Gets the number of its tenant, from its leaf.</summary>
-    public int Tenant { get; init; }
+    public ushort Tenant { get; init; }
 
     /// <summary>Gets the name of that tenant.</summary>
     public string TenantName { get; init; } = DomainTenant.DefaultName;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Domain;
 using Massif.Events;
 using static System.FormattableString;
 
@@ -21,9 +22,9 @@ public sealed class Redactions
     public long? Last { get; private init; }
 
     /// <summary>Gets the numbers of the tenants that have had redactions.</summary>
-    public IEnumerable<int> Tenants => AgreedAt.Keys;
+    public IEnumerable<ushort> Tenants => AgreedAt.Keys;
 
-    private ImmutableDictionary<int, ulong> AgreedAt { get; init; } = ImmutableDictionary<int, ulong>.Empty;
+    private ImmutableDictionary<ushort, ulong> AgreedAt { get; init; } = ImmutableDictionary<ushort, ulong>.Empty;
 
     // By tenant, the highest position whose redactions were left out as obsolete.
     private ImmutableDictionary<string, ulong> Forgotten { get; init; } = ImmutableDictionary<string, ulong>.Empty;
@@ -35,7 +36,7 @@ public sealed class Redactions
     public IEnumerable<Redaction> All => _byPosition.Values.SelectMany(alike => alike);
 
     /// <summary>Gets the index, the tenant and the position of each leaf, including those that erase no events.</summary>
-    public IEnumerable<(long Index, int Tenant, ulong AgreedAt)> Leaves =>
+    public IEnumerable<(long Index, ushort Tenant, ulong AgreedAt)> Leaves =>
         All.Concat(EmptyLeaves).DistinctBy(one => one.Leaf).Select(one => (one.Leaf, one.Tenant, one.AgreedAt));
 
     /// <summary>Reads all redactions of a ledger. It scans the leaves backward to the newest one.</summary>
@@ -104,15 +105,15 @@ public sealed class Redactions
     }
 
     /// <summary>Returns the last position of the feed at a tenant's newest redaction; 0 if it has none.</summary>
-    public ulong LastAgreedAt(int tenant) => Last is null ? 0 : AgreedAt.GetValueOrDefault(tenant);
+    public ulong LastAgreedAt(ushort tenant) => Last is null ? 0 : AgreedAt.GetValueOrDefault(tenant);
 
     /// <summary>Returns these redactions with later ones, which are in the order of the ledger.</summary>
     public Redactions With(IEnumerable<Redaction> later) => With(later, static _ => false);
 
     /// <summary>Returns the erased events of a tenant.</summary>
-    public IEnumerable<(ulong Position, int Index)> EventsOf(int tenant) =>
+    public IEnumerable<(ulong Position, int Index)> EventsOf(DomainTenant tenant) =>
         from one in All
-        where one.Tenant == tenant
+        where one.Tenant == tenant.Number
         from index in one.Indexes
         select (one.Position, (int)index);
 

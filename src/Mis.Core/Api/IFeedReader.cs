@@ -16,7 +16,7 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
     public int DeadlineMilliseconds { get; init; }
 
     /// <summary>Gets the number of its tenant.</summary>
-    public ushort Tenant { get; init; }
+    public required ushort Tenant { get; init; }
 
     /// <summary>Gets the location of the batch in the journals.</summary>
     public JournalPlace Place { get; init; }

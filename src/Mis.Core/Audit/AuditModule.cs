@@ -19,7 +19,7 @@ internal sealed partial class AuditModule : CoreModule, IDisposable
         if (!core.Domain.Has(Feature.Audit)) return;
         var config = core.Config;
         var file = Path.Combine(config.Options.DataDirectory, AuditQueue.FileName);
-        var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName));
         var queue = Queue = new(TimeProvider.System);
         Warn(queue.Load(file));
         _save = () => Warn(queue.Save(file));

@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Cold;
 /// <param name="Time">Its agreed time in whole seconds.</param>
 /// <param name="Tenant">The number of its tenant.</param>
 /// <param name="Redactions">Its redactions.</param>
-public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, int Tenant, IReadOnlyList<Redaction> Redactions)
+public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, ushort Tenant, IReadOnlyList<Redaction> Redactions)
 {
     private const string Format = "massif-erasure-1";
 
@@ -36,7 +36,7 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
         if (head.Split(' ') is not [Format, var origin, var index, var time, var number]) return null;
         if (!long.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var leaf)) return null;
         if (!uint.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)) return null;
-        if (!int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var tenant)) return null;
+        if (!ushort.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var tenant)) return null;
         var redactions = lines.Select(line => Redaction.Parse(line + "\n")).OfType<Redaction>().ToList();
         if (redactions.Count < lines.Length) return null;
         return new(origin, leaf, DateTimeOffset.FromUnixTimeSeconds(seconds), tenant, redactions);

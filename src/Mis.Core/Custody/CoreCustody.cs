@@ -37,7 +37,7 @@ internal sealed partial class CoreCustody(NodeConfig config, ILogger logger)
     {
         _published = CustodyState.None; // A restarted service needs the current state again.
         await _changes.Reader.WaitToReadAsync(cancel);
-        using var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        using var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName));
         var custodian = _custodian = new Custodian(config.Options.DataDirectory, config.Domain, config.Self.Id, config.Keys, client)
         {
             Changes = _changes.Reader,

@@ -20,7 +20,7 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
     /// <summary>Gets the service that does the work.</summary>
     public Service Service => new("chain", RunAsync) { ShowsInHealth = false };
 
-    private ClientOptions Options => ClientOptions.For(_domain, config.Identity.Certificate);
+    private ClientOptions Options => ClientOptions.For(_domain, config.Identity.Certificate, DomainTenant.DefaultName);
 
     private async Task RunAsync(CancellationToken cancel)
     {

@@ -31,7 +31,7 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
     /// <param name="redactions">The redactions.</param>
     /// <param name="report">Is told the newest of them, and the tenants whose archives do not hide their events.</param>
     /// <returns>Why one of them does not; null if all do.</returns>
-    public string? Hide(Redactions redactions, Action<long?, IReadOnlySet<int>> report)
+    public string? Hide(Redactions redactions, Action<long?, IReadOnlySet<ushort>> report)
     {
         if (archiveOf is not null && redactions != _given)
         {
@@ -39,15 +39,15 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
             _sets =
             [
                 .. from number in redactions.Tenants
-                   let tenant = domain.TenantAt((ushort)number)
+                   let tenant = domain.TenantAt(number)
                    where tenant is { IsRemoved: false }
-                   select (tenant, ErasedSet.Of(redactions.EventsOf(number))),
+                   select (tenant, ErasedSet.Of(redactions.EventsOf(tenant))),
             ];
             _hasErased.TrySetResult();
         }
 
         // One archive that is not open must not keep the others from hiding their events.
-        var failures = new Dictionary<int, string>();
+        var failures = new Dictionary<ushort, string>();
         foreach (var (tenant, events) in _sets)
         {
             try
@@ -65,9 +65,9 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
     }
 
     /// <summary>Returns the position before which all events of a tenant have expired; 0 if that is unknown.</summary>
-    public ulong FindFirstNeeded(int number)
+    public ulong FindFirstNeeded(ushort number)
     {
-        if (archiveOf is null || domain.TenantAt((ushort)number) is not { IsRemoved: false } tenant) return ulong.MaxValue;
+        if (archiveOf is null || domain.TenantAt(number) is not { IsRemoved: false } tenant) return ulong.MaxValue;
         return archiveOf(tenant)?.Erasures.UpdateFirstNeeded() ?? 0;
     }
 

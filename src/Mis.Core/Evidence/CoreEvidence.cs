@@ -28,7 +28,7 @@ internal sealed class CoreEvidence : IDisposable
     public CoreEvidence(NodeConfig config, ICoreReadModel model, CoreLedger ledger, ILogger logger)
     {
         Store = new(new PieceDirectory(config.Options.DataDirectory, config.Options.Core!.StopAtFreePercent));
-        (_model, _client) = (model, new(ClientOptions.For(config.Domain, config.Identity.Certificate)));
+        (_model, _client) = (model, new(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName)));
         _poster = new(_client, config.Domain, Claim.NameOfCore(config.Self.Id), config.Keys.Signature);
         _source = new(config, FindInJournalAsync, ledger, _client, logger);
         _keeper = new(config.Self.Id, Store, _source);

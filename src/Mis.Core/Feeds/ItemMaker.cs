@@ -21,7 +21,7 @@ internal readonly record struct OutputItem(OutputItemHead Head, ReadOnlyMemory<b
 /// <param name="definition">The output.</param>
 /// <param name="read">Returns the packed payload of a batch; null when it is not here any more.</param>
 /// <param name="featureLevel">The feature level of the domain.</param>
-internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
+internal sealed class ItemMaker(TenantOutput definition, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
     private readonly OutputCondition _condition = OutputCondition.Of(definition, featureLevel);
     private readonly BatchUnpacker _unpacker = new();

@@ -35,7 +35,7 @@ internal readonly record struct OutputEntry(FeedEntry Entry, ReadOnlyMemory<byte
 /// <param name="featureLevel">The feature level of the domain.</param>
 internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
-    private (IReadOnlyList<UnlinkedAlarm> Of, Redactions By, ILookup<(int, string), (ulong, bool)> Losses)? _alarms;
+    private (IReadOnlyList<UnlinkedAlarm> Of, Redactions By, ILookup<(ushort, string), (ulong, bool)> Losses)? _alarms;
 
     /// <summary>Gets or sets the function that returns <see cref="ErasureState.Unlinked"/>.</summary>
     /// <remarks>An alarm leaves that list only when each core has carried its entries into the backlog.</remarks>
@@ -122,7 +122,7 @@ internal sealed class OutputEntries(Feed feed, Func<StreamIncarnation, ulong, Re
         new(entry.Head with { UnpackedLength = data.Length, PayloadHash = Digest.Of(data) }, entry.Events, data);
 
     /// <summary>Returns, by the tenant and ID of an alarm, the last position before each redaction that has changed it.</summary>
-    private ILookup<(int Tenant, string Id), (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)
+    private ILookup<(ushort Tenant, string Id), (ulong Through, bool HasLostEvents)> ListLosses(Redactions erased)
     {
         var unlinked = ReadUnlinked();
         if (_alarms is { } known && known.Of == unlinked && known.By == erased) return known.Losses;

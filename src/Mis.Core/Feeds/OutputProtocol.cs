@@ -245,7 +245,7 @@ public sealed class OutputProtocol : IProtocol
             var agreed = store.Agreed;
             var tenant = _kernel.Parts.Domain.TenantAt(agreed.Tenant)!;
             foreach (var ((key, start), definition) in agreed.Keys.Zip(store.Outputs.Outputs))
-                sessions.Add(SessionFor(definition with { Tenant = tenant }, key, start));
+                sessions.Add(SessionFor(definition.In(tenant), key, start));
             var frame = lists[agreed.Tenant] = OutputFrames.Build(agreed);
             if (frame.AsSpan().SequenceEqual(_lists.GetValueOrDefault(agreed.Tenant))) continue;
             foreach (var gateway in _up) SendList(gateway, agreed.Tenant, frame);
@@ -255,7 +255,7 @@ public sealed class OutputProtocol : IProtocol
         (_sessions, _lists) = (sessions, lists);
     }
 
-    private OutputSession SessionFor(OutputDefinition definition, OutputKey key, ulong start)
+    private OutputSession SessionFor(TenantOutput definition, OutputKey key, ulong start)
     {
         if (_sessions.Find(one => one.Key == key && one.Definition.IsEqualTo(definition)) is { } same) return same;
         var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel) { Prepared = _feed.Selections };

@@ -41,7 +41,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
 
     /// <summary>Begins an output, or a new revision of it.</summary>
     public OutputSession(
-        IKernel kernel, Feed feed, OutputDefinition definition, OutputKey key, ulong start, ItemMaker maker,
+        IKernel kernel, Feed feed, TenantOutput definition, OutputKey key, ulong start, ItemMaker maker,
         OutputEntries entries)
     {
         _entries = entries;
@@ -55,7 +55,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     }
 
     /// <summary>Gets the definition.</summary>
-    public OutputDefinition Definition { get; }
+    public TenantOutput Definition { get; }
 
     /// <summary>Gets the number and revision.</summary>
     public OutputKey Key { get; }

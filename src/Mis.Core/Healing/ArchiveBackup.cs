@@ -111,7 +111,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         });
         var loss = manifest.CheckEvents(archive.Range);
         if (loss is not null) warn($"WARNING: {directory}: {loss}. They are fetched again if the cores still have them.");
-        var erased = ErasedSet.Of(redactions.EventsOf(tenant.Number));
+        var erased = ErasedSet.Of(redactions.EventsOf(tenant));
         manifest = Erase(archive, erased, manifest, cancel);
         var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);

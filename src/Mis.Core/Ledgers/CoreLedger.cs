@@ -28,7 +28,7 @@ public sealed class CoreLedger : IDisposable
     internal CoreLedger(NodeConfig config, LedgerStaging staging, ILogger logger)
     {
         (_config, _staging) = (config, staging);
-        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName));
         var peers = new LedgerClient(_client, config.Domain).Cores.Where(core => core.Name != config.Self.Id);
         var files = new LedgerFiles(Path.Combine(config.Options.DataDirectory, "ledger"));
         _expiry = new(files.PathOf(ExpiryClockFile.Name), TimeProvider.System);

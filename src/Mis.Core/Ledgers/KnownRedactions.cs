@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Ledger;
 
 namespace Massif.Mis.Core.Ledgers;
@@ -9,7 +10,7 @@ internal sealed class KnownRedactions
 
     private volatile Redactions _read = Redactions.Empty;
     private long _last = None;
-    private volatile Hidden _hidden = new(None, new HashSet<int>());
+    private volatile Hidden _hidden = new(None, new HashSet<ushort>());
     private volatile TaskCompletionSource? _first;
     private string? _origin;
 
@@ -23,11 +24,11 @@ internal sealed class KnownRedactions
     public Redactions? ForJournal => _first is { Task.IsCompleted: false } ? null : _read;
 
     /// <summary>Returns whether a tenant's archive hides the events of all redactions of the replicated state.</summary>
-    public bool AreHiddenIn(int tenant) =>
-        _hidden is var hidden && hidden.Last == Volatile.Read(ref _last) && !hidden.Except.Contains(tenant);
+    public bool AreHiddenIn(DomainTenant tenant) =>
+        _hidden is var hidden && hidden.Last == Volatile.Read(ref _last) && !hidden.Except.Contains(tenant.Number);
 
     /// <summary>Notes that the archives, except those of some tenants, hide the events of the redactions up to one.</summary>
-    public void MarkHidden(long? last, IReadOnlySet<int> except) => _hidden = new(last ?? None, except);
+    public void MarkHidden(long? last, IReadOnlySet<ushort> except) => _hidden = new(last ?? None, except);
 
     /// <summary>Takes the index of the newest redaction in the replicated state.</summary>
     public void Expect(long? last) => Volatile.Write(ref _last, last ?? None);
@@ -58,5 +59,5 @@ internal sealed class KnownRedactions
         _first?.TrySetResult();
     }
 
-    private sealed record Hidden(long Last, IReadOnlySet<int> Except);
+    private sealed record Hidden(long Last, IReadOnlySet<ushort> Except);
 }

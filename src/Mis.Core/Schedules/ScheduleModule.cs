@@ -60,7 +60,7 @@ internal sealed class ScheduleModule(LedgerModule ledger, SearchModule search) :
             var find = search.Archive is null ? null : new Func<Archive.EventArchive?>(() => search.ArchiveOf(tenant));
             return new ArchiveSearcher(find, () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler)
             {
-                HidesErased = () => ledger.Ledger!.Redactions.AreHiddenIn(tenant.Number),
+                HidesErased = () => ledger.Ledger!.Redactions.AreHiddenIn(tenant),
             };
         }
     }

@@ -7,17 +7,15 @@ using Massif.Get.Sources;
 namespace Massif.Mis.Edge.Sources;
 
 /// <summary>An event of the edge about a source or a parser.</summary>
+/// <param name="Tenant">The tenant to which it goes; null for the owner of the edge.</param>
 /// <param name="Action">What happened.</param>
 /// <param name="Message">The same in words.</param>
-internal sealed record SourceReport(EventWord Action, string Message)
+internal sealed record SourceReport(string? Tenant, EventWord Action, string Message)
 {
     private const int SeverityNotice = 5;
     private const long Second = 1_000_000_000;
 
     private static readonly EventWord SourceUnparsed = EventWord.Of("source_unparsed");
-
-    /// <summary>Gets the tenant to which it goes; null for the owner of the edge.</summary>
-    public string? Tenant { get; init; }
 
     private UnparsedJump? Jump { get; init; }
 
@@ -25,7 +23,7 @@ internal sealed record SourceReport(EventWord Action, string Message)
 
     private ParserReport? Parser { get; init; }
 
-    public static SourceReport Of(SourceChange change)
+    public static SourceReport Of(string? tenant, SourceChange change)
     {
         var who = change.Source is { } source
             ? $"{NameOf(source)} of listener {change.Input}{AndOthers(change.Others)}"
@@ -33,15 +31,15 @@ internal sealed record SourceReport(EventWord Action, string Message)
         var message = change.IsBack
             ? $"{who}: resumed sending after {Text(change.Silence)}"
             : $"{who}: silent for {Text(change.Silence)}; the longest previous gap was {Text(change.Pause)}";
-        return new(change.IsBack ? EventActions.SourceBack : EventActions.SourceSilent, message) { Change = change };
+        return new(tenant, change.IsBack ? EventActions.SourceBack : EventActions.SourceSilent, message) { Change = change };
     }
 
-    public static SourceReport Of(UnparsedJump jump)
+    public static SourceReport Of(string? tenant, UnparsedJump jump)
     {
         var who = $"{NameOf(jump.Source)} of listener {jump.Source.InputName}{AndOthers(jump.Others)}";
         var message = string.Create(
             CultureInfo.InvariantCulture, $"{who}: the share of unparsed lines rose from {jump.UsualPercent} % to {jump.Percent} %");
-        return new(SourceUnparsed, message) { Jump = jump };
+        return new(tenant, SourceUnparsed, message) { Jump = jump };
     }
 
     public static SourceReport Of(ParserReport parser)
@@ -49,7 +47,7 @@ internal sealed record SourceReport(EventWord Action, string Message)
         var leftOut = parser.WasLeftOut ? ". It was disabled for up to a minute for a sender that caused too many failures" : "";
         var lines = parser.Lines == 1 ? "1 line" : string.Create(CultureInfo.InvariantCulture, $"{parser.Lines} lines");
         var message = $"parser {parser.Parser} failed on {lines} ({parser.Reason}){leftOut}";
-        return new(EventActions.ParserFailed, message) { Parser = parser };
+        return new(Tenant: null, EventActions.ParserFailed, message) { Parser = parser };
     }
 
     /// <summary>Adds to an event what rules and searches need.</summary>

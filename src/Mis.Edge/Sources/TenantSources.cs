@@ -30,8 +30,8 @@ internal sealed class TenantSources(string? tenant, SourceList list, int[]? inpu
     public List<SourceReport> Check(Instant now, long trusted)
     {
         Listen(reads: _pausedSince is null, now);
-        var changes = list.Check(now.Nanoseconds, trusted).Select(SourceReport.Of);
-        var jumps = _jumps.Take(list.All, now.Nanoseconds).Select(SourceReport.Of);
-        return [.. changes.Concat(jumps).Select(report => report with { Tenant = tenant })];
+        var changes = list.Check(now.Nanoseconds, trusted).Select(change => SourceReport.Of(tenant, change));
+        var jumps = _jumps.Take(list.All, now.Nanoseconds).Select(jump => SourceReport.Of(tenant, jump));
+        return [.. changes, .. jumps];
     }
 }

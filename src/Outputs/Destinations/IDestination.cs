@@ -1,5 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs;
@@ -103,10 +104,11 @@ public abstract record DestinationOptions
 
 /// <summary>What a destination gets from its gateway.</summary>
 /// <param name="Output">Name of the output.</param>
+/// <param name="Tenant">The tenant of the output.</param>
 /// <param name="Directory">The directory in which it may keep a file of its own, whose name begins with that of the output.</param>
 /// <param name="Time">The clock.</param>
 /// <param name="Logger">The log of the gateway.</param>
-public sealed record DestinationContext(string Output, string Directory, TimeProvider Time, ILogger Logger)
+public sealed record DestinationContext(string Output, DomainTenant Tenant, string Directory, TimeProvider Time, ILogger Logger)
 {
     /// <summary>Gets whether the output is past its start, so that the files of an earlier run should exist.</summary>
     public bool IsResumed { get; init; }
@@ -119,9 +121,6 @@ public sealed record DestinationContext(string Output, string Directory, TimePro
 
     /// <summary>Gets the function that returns whether records may leave, because the gateway has missed no erasure.</summary>
     public Func<bool> MaySend { get; init; } = static () => true;
-
-    /// <summary>Gets the name of the output's tenant; null for the default one.</summary>
-    public string? Tenant { get; init; }
 }
 
 /// <summary>A kind of destination. To add one, add a folder in <c>Destinations</c> and a line in <see cref="DestinationKinds"/>.</summary>

@@ -34,7 +34,7 @@ public sealed class GatewayBroker(BrokerHost host, RegisterClient registers) : I
         };
     }
 
-    void IOutputWriters.Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
+    void IOutputWriters.Open(uint output, int run, TenantOutput definition, OutputProgress progress)
     {
         Open(progress);
         _reported = new(output, run, progress, "");

@@ -284,7 +284,7 @@ public sealed class GatewayHost
             _mustSync = true;
         }
 
-        var all = outputs.Outputs.Select(output => output with { Tenant = tenant }).Zip(agreed.Keys.Select(one => one.Key));
+        var all = outputs.Outputs.Select(output => output.In(tenant)).Zip(agreed.Keys.Select(one => one.Key));
         var broker = tenant.IsDefault ? _broker : null;
         if (broker is not null) all = all.Append((OutputDefinition.OfBroker(_domain[_self].Id), OutputKey.OfBroker(_self)));
         if (goesBack) broker?.Host.OnRecovery();
@@ -315,7 +315,7 @@ public sealed class GatewayHost
     /// <param name="key">The number and revision.</param>
     /// <param name="highest">What was written above this position does not count any more.</param>
     /// <param name="now">The time.</param>
-    private void Use(OutputDefinition definition, OutputKey key, ulong highest, in ClockReading now)
+    private void Use(TenantOutput definition, OutputKey key, ulong highest, in ClockReading now)
     {
         if (_outputs.TryGetValue(key.Number, out var present))
         {

@@ -28,14 +28,14 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
 
     /// <summary>Makes one that has still to begin.</summary>
     public GatewayOutput(
-        DomainDescription domain, ILinks links, IOutputWriters writers, OutputDefinition definition, OutputKey key, OutputHealth health)
+        DomainDescription domain, ILinks links, IOutputWriters writers, TenantOutput definition, OutputKey key, OutputHealth health)
     {
         (_domain, _links, _writers, Definition, Key, _health) = (domain, links, writers, definition, key, health);
         _memories = new OutputMemory?[domain.Replicas.Count];
     }
 
     /// <summary>Gets the definition.</summary>
-    public OutputDefinition Definition { get; }
+    public TenantOutput Definition { get; }
 
     /// <summary>Gets the number and revision.</summary>
     public OutputKey Key { get; }

@@ -73,7 +73,7 @@ public interface IOutputWriters
     /// <param name="run">Number of this run, which comes back in the reports.</param>
     /// <param name="definition">The definition.</param>
     /// <param name="progress">Where it continues.</param>
-    void Open(uint output, int run, OutputDefinition definition, OutputProgress progress);
+    void Open(uint output, int run, TenantOutput definition, OutputProgress progress);
 
     /// <summary>Hands on the next item. The number of items that wait is limited by the host.</summary>
     void Write(uint output, in WriterItem item);

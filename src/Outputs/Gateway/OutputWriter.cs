@@ -15,7 +15,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     // The host limits how many items wait.
     private readonly Channel<WriterItem> _items = Channel.CreateUnbounded<WriterItem>(new() { SingleReader = true });
     private readonly CancellationTokenSource _stop = new();
-    private readonly OutputDefinition _definition;
+    private readonly TenantOutput _definition;
     private readonly RecordMaker[] _makers; // One formats a block while the other one's block is written.
     private readonly TimeSorter? _sorter;
     private readonly List<SortedEvent> _leaving = [];
@@ -43,7 +43,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     public OutputWriter(
         Task after,
         DomainDescription domain,
-        OutputDefinition definition,
+        TenantOutput definition,
         (DestinationOptions Options, IOutputFormat Format) settings,
         OutputProgress progress,
         string directory,
@@ -56,12 +56,11 @@ internal sealed class OutputWriter : IAsyncDisposable
         (_definition, _time, _expiry, _logger, _report) = (definition, time, expiry, logger, report);
         _makers = [new(domain, settings.Format), new(domain, settings.Format)];
         _sorter = TimeSorter.For(definition, progress);
-        var context = new DestinationContext(definition.Name, directory, time, logger)
+        var context = new DestinationContext(definition.Name, definition.Tenant, directory, time, logger)
         {
             IsResumed = progress.Through > progress.Start,
             HasRecords = progress.Records > 0 || !progress.Mark.IsEmpty,
             MaySend = maySend ?? (static () => true),
-            Tenant = definition.Tenant.IsDefault ? null : definition.Tenant.Name,
             Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
                 ? new(tenant.OutputNetworks)
                 : null,

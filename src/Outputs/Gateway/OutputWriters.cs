@@ -36,7 +36,7 @@ internal sealed class OutputWriters(
         _mail.Values.FirstOrDefault(one => one.Name == DomainTenant.Qualify(report.Tenant, report.Definition.Output)).Output;
 
     /// <inheritdoc />
-    public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
+    public void Open(uint output, int run, TenantOutput definition, OutputProgress progress)
     {
         Close(output);
         var tenant = _tenants[output] = definition.Tenant.Number;
@@ -128,12 +128,12 @@ internal sealed class OutputWriters(
 
     private string DirectoryOf(DomainTenant tenant) => tenant.IsDefault ? directory : Path.Combine(directory, "tenants", tenant.Name);
 
-    private AddressLimit? LimitOf(OutputDefinition definition) =>
+    private AddressLimit? LimitOf(TenantOutput definition) =>
         definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
             ? new(tenant.OutputNetworks)
             : null;
 
-    private string? WhyUnusable(OutputDefinition definition)
+    private string? WhyUnusable(TenantOutput definition)
     {
         if (!definition.Tenant.IsDefault && SharedGatewayRules.Apply(definition.Tenant, domain.Find(definition.Gateway)!)
             && SharedGatewayRules.ErrorIn(definition, definition.Tenant, FeatureLevels.Newest) is { } forbidden)

@@ -56,7 +56,7 @@ internal sealed class TimeSorter
         && (_wait is null || _bytes > _maxBytes || _consumed - oldest.Value.Position >= SortCursor.MaxSpan);
 
     /// <summary>Returns the sorter of an output; null if it needs none.</summary>
-    public static TimeSorter? For(OutputDefinition output, OutputProgress progress) => output.OrderWait is null && progress.Sorted is null
+    public static TimeSorter? For(TenantOutput output, OutputProgress progress) => output.OrderWait is null && progress.Sorted is null
         ? null
         : new(output.OrderWait, output.Tenant.IsDefault ? MaxBytes : MaxBytesOfTenant, progress);
 

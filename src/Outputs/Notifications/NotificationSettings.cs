@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Outputs.Notifications;
 
@@ -41,11 +42,10 @@ public sealed record NotificationSettings
     }
 
     /// <summary>Returns the settings with links that open a tenant's pages. The tenant's own console accepts those too.</summary>
-    /// <param name="tenant">The name of the tenant; null for the default one.</param>
-    public NotificationSettings In(string? tenant) =>
-        tenant is null || Console is null || Console.AbsolutePath.EndsWith($"/t/{tenant}/", StringComparison.Ordinal)
+    public NotificationSettings In(DomainTenant tenant) =>
+        tenant.IsDefault || Console is null || Console.AbsolutePath.EndsWith($"/t/{tenant.Name}/", StringComparison.Ordinal)
             ? this
-            : this with { Console = new(Console, $"t/{tenant}/") };
+            : this with { Console = new(Console, $"t/{tenant.Name}/") };
 
     private static Uri? AddressOf(string text) =>
         Uri.TryCreate(text.TrimEnd('/') + "/", UriKind.Absolute, out var url) && url.Scheme is "https" or "http" && url.UserInfo.Length == 0

@@ -15,7 +15,7 @@ public sealed class CoreReportSource : IReportSource
     private CoreReportSource(NodeConfig config)
     {
         _config = config;
-        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName));
         _poster = new(_client, config.Domain, Claim.NameOfGateway(config.Self.Id), config.Keys.Signature);
     }
 

@@ -69,6 +69,7 @@ internal static class LayoutRules
             "old-default-level",
             "Default to FeatureLevels.Newest. Only a test of replay, migration or upgrade names an old level, in its own body.",
             OldDefaults.Find),
+        new("tenant-default", "A caller must name the tenant. Make it positional without a default, or required.", TenantDefaults.Find),
         Ban("upgrade-text", "Use Feature.X.UpgradeMessage() or Features.UpgradeCommand.", "massif domain upgrade", _ => true),
         Ban(
             "api-json-in-state",

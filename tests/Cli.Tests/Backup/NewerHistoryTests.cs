@@ -15,7 +15,7 @@ public sealed class NewerHistoryTests
     [Fact]
     public void Without_newer_objects_the_feed_continues_after_the_backup_and_nothing_is_reported()
     {
-        Assert.Equal(10ul, NewerHistory.None.PlanFor(Saved).LastPosition);
+        Assert.Equal(10ul, NewerHistory.None.PlanFor(Saved, "default").LastPosition);
         Assert.Empty(NewerHistory.None.PlanFor(Saved, "shop").Objects);
         Assert.Empty(NewerHistory.None.DescribeLeftOut(Saved));
     }
@@ -36,7 +36,7 @@ public sealed class NewerHistoryTests
     public void A_damaged_record_stops_the_restore_instead_of_dropping_an_object()
     {
         var damaged = new NewerHistory([LineOf(11, 20)[..^5]], 0, 0, []);
-        Assert.Equal("restore.pending is damaged", Assert.Throws<BackupException>(() => damaged.PlanFor(Saved)).Message);
+        Assert.Equal("restore.pending is damaged", Assert.Throws<BackupException>(() => damaged.PlanFor(Saved, "default")).Message);
     }
 
     [Theory]

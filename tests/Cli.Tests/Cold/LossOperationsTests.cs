@@ -14,16 +14,16 @@ public sealed class LossOperationsTests : ScriptedCores
     public async Task No_loss_needs_the_responses_of_all_but_one_core()
     {
         Serve(LossApi.Losses.Path, core => core <= 3 ? Intact : null);
-        Assert.Empty((await Open().ReadLossesAsync(default)).Open);
+        Assert.Empty((await Open().ReadLossesAsync(null, default)).Open);
         Serve(LossApi.Losses.Path, core => core <= 2 ? Intact : null);
-        Assert.Contains("what their archives lack", await RefusalAsync(Open().ReadLossesAsync(default)), StringComparison.Ordinal);
+        Assert.Contains("what their archives lack", await RefusalAsync(Open().ReadLossesAsync(null, default)), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_loss_that_two_cores_confirm_is_listed_while_the_others_are_silent()
     {
         Serve(LossApi.Losses.Path, core => core <= 2 ? Lacking : null);
-        Assert.Equal([Loss], (await Open().ReadLossesAsync(default)).Open);
+        Assert.Equal([Loss], (await Open().ReadLossesAsync(null, default)).Open);
     }
 
     [Fact]
@@ -49,9 +49,9 @@ public sealed class LossOperationsTests : ScriptedCores
     public async Task After_a_write_off_its_loss_is_awaited_away_and_reported_if_it_stays()
     {
         Serve(LossApi.Losses.Path, _ => Waited < TimeSpan.FromSeconds(1) ? Lacking : Intact);
-        Assert.Empty((await Open().AwaitWrittenOffAsync([Loss], default)).Open);
+        Assert.Empty((await Open().AwaitWrittenOffAsync([Loss], null, default)).Open);
         Serve(LossApi.Losses.Path, _ => Lacking);
-        Assert.Equal([Loss], (await Open().AwaitWrittenOffAsync([Loss], default)).Open);
+        Assert.Equal([Loss], (await Open().AwaitWrittenOffAsync([Loss], null, default)).Open);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class AlarmMemoryTests : IDisposable
     public AlarmMemoryTests()
     {
         ReplicaAddress[] replicas = [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "", 1))];
-        _options = new("test", 1, replicas, _domain.Operator());
+        _options = new("test", 1, replicas, _domain.Operator(), "default");
     }
 
     public void Dispose() => _domain.Dispose();

@@ -10,7 +10,7 @@ public sealed class AlarmWorkTests
     private static readonly string Id = new('a', 32);
     private static readonly string Other = new('b', 32);
     private static readonly ClientOptions Options = new(
-        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!);
+        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!, "default");
 
     [Fact]
     public void A_case_counts_if_two_replicas_say_the_same()

@@ -7,7 +7,7 @@ namespace Massif.Client.Tests;
 public sealed class CommandListTests
 {
     private static readonly ClientOptions Options = new(
-        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!);
+        "massif", 1, [.. Enumerable.Range(1, 4).Select(i => new ReplicaAddress($"core{i}", "localhost", i))], null!, "default");
 
     [Fact]
     public void An_address_is_one_of_an_edge_if_two_replicas_say_so()

@@ -136,7 +136,8 @@ public sealed partial class DomainTests
         await RecordedDomain.SucceedAsync($"domain upgrade --yes --domain dom{options}".Split(' '));
 
         using var certificate = X509Certificate2.CreateFromPemFile("dom/clients/operator/cert.pem", "dom/clients/operator/key.pem");
-        using var client = new VotingClient(ClientOptions.For(DomainDescription.Load("dom/domain.yaml").Domain!, certificate));
+        using var client =
+            new VotingClient(ClientOptions.For(DomainDescription.Load("dom/domain.yaml").Domain!, certificate, DomainTenant.DefaultName));
         await domain.WaitAsync(
             async () => await client.GetFeaturesAsync(default) is { ActiveLevel: FeatureLevels.Newest, Responses: var cores }
                 && cores.Select(core => core.Features?.States is [.., var last] ? last : null).Distinct().ToList() is [not null]
@@ -174,7 +175,7 @@ public sealed partial class DomainTests
     private static async Task WaitForArchivesAsync(RecordedDomain domain)
     {
         using var certificate = X509Certificate2.CreateFromPemFile("dom/clients/operator/cert.pem", "dom/clients/operator/key.pem");
-        var options = ClientOptions.For(DomainDescription.Load("dom/domain.yaml").Domain!, certificate);
+        var options = ClientOptions.For(DomainDescription.Load("dom/domain.yaml").Domain!, certificate, DomainTenant.DefaultName);
         foreach (var core in options.Replicas.Take(2))
         {
             using var alone = new VotingClient(options with { Faults = 0, Replicas = [core] });

@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
 using MimeKit;
 
@@ -18,7 +19,8 @@ public sealed class ScheduledReportTests
         VotingClient? gateway = null;
         it.BeforeStart = config =>
         {
-            if (config.Self.Id == Gateway) gateway ??= new(ClientOptions.For(config.Domain, config.Identity.Certificate));
+            if (config.Self.Id == Gateway)
+                gateway ??= new(ClientOptions.For(config.Domain, config.Identity.Certificate, DomainTenant.DefaultName));
         };
         await it.StartAllHereAsync();
         await Senders.SendAsync(it.Listener("syslog-tcp"), ["<38>1 - web-1 shop 1 - - =1+1 <script>alert(1)</script>"]);

@@ -67,7 +67,7 @@ public sealed class FloorTests
         var parse = new RootCommand().Parse([]);
         parse.InvocationConfiguration.Output = parse.InvocationConfiguration.Error = TextWriter.Null;
         using var session = OperatorAccess.OpenSession(parse, domain.Home)!;
-        using var bob = NewOperator.Make(session.Domain, "bob", OperatorRole.Admin);
+        using var bob = NewOperator.Make(session.Domain, "bob", OperatorRole.Admin, tenant: null);
         var text = DomainText.Of(DomainEdit.Next(session.Domain, [.. session.Domain.Operators, bob.Operator]));
         var next = DomainDescription.Parse(text + "approvals:\n  domain: {admins: 2}\n").Domain!;
         await new DomainChange(session, yes: true).RunAsync(next, [bob], "", default);

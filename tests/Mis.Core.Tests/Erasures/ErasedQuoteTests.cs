@@ -98,7 +98,7 @@ public sealed class ErasedQuoteTests
     [Theory]
     [InlineData(0, DomainTenant.DefaultName, 1)]
     [InlineData(1, "acme", 0)]
-    public async Task The_alarm_of_another_tenant_with_the_same_ID_stays_whole(int number, string tenant, int erased)
+    public async Task The_alarm_of_another_tenant_with_the_same_ID_stays_whole(ushort number, string tenant, int erased)
     {
         var leases = Leases(_rig.Second - 60, (Own, "pc-1"), (Neighbor, "pc-2"));
         _rig.Logins(2, Own);
@@ -197,11 +197,11 @@ public sealed class ErasedQuoteTests
         _rig.Erase(_rig.Logins(1));
         var known = new KnownRedactions();
         known.Expect(_rig.Redactions.Last);
-        Assert.False(known.AreHiddenIn(1));
+        Assert.False(known.AreHiddenIn(new(1, "acme")));
 
         var archives = new ErasedArchives(_rig.Test.State.Domain, _ => null);
         Assert.Equal("the archive is not open", archives.Hide(_rig.Redactions, known.MarkHidden));
-        Assert.Equal((false, true), (known.AreHiddenIn(0), known.AreHiddenIn(1)));
+        Assert.Equal((false, true), (known.AreHiddenIn(DomainTenant.Default), known.AreHiddenIn(new(1, "acme"))));
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed class GatewayErasureTests
         Assert.Equal(0, Ask(Start(), after: 0, erased: 0)!.Entry);
     }
 
-    private static Redaction Line(long leaf, int tenant, params ushort[] indexes) => new((ulong)leaf, "events", [.. indexes])
+    private static Redaction Line(long leaf, ushort tenant, params ushort[] indexes) => new((ulong)leaf, "events", [.. indexes])
     {
         Batch = new((ulong)leaf, 0, new("edge1", 7, (ulong)leaf, 0), 0, []),
         Leaf = leaf,

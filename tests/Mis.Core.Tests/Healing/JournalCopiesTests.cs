@@ -31,6 +31,7 @@ public sealed class JournalCopiesTests
                 .. history.Batches.Where(one => one.Position >= position && one.Position < position + 5).Select(one =>
                     new FoundEntry(one.Position, new(new(one.Edge, 0, one.Incarnation), one.Seq, one.Batch), default)
                     {
+                        Tenant = 0,
                         Time = one.Time,
                         DeadlineMilliseconds = one.DeadlineMilliseconds,
                     }),

@@ -56,7 +56,7 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
 
     public Redactions Redactions { get; set; } = Redactions.Empty;
 
-    public ErasedSet Erased => ErasedSet.Of(Redactions.EventsOf(tenant: 0));
+    public ErasedSet Erased => ErasedSet.Of(Redactions.EventsOf(DomainTenant.Default));
 
     public string Name => "ledger";
 

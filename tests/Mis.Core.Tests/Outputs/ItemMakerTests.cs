@@ -212,13 +212,13 @@ public sealed class ItemMakerTests
     private static FeedEntry Entry(byte[] batch) =>
         new(new(OutputItemKind.Batch, 1, new(new(4, StreamClass.Bulk), 7), 1, batch.Length, Digest.Of(batch)), 3, default);
 
-    private static OutputDefinition Definition(string setting)
+    private static TenantOutput Definition(string setting)
     {
         var errors = new ConfigErrors();
         var text = $"outputs:\n  - name: siem\n    gateway: gateway1\n    {setting}\n    to:\n      kind: file\n";
         var outputs = OutputList.Parse("outputs", text, errors);
         Assert.Empty(errors.Items);
-        return outputs!.Outputs[0];
+        return outputs!.Outputs[0].In(DomainTenant.Default);
     }
 
     private sealed class Raised(Action<Alarm> take) : ICorrelationOutput

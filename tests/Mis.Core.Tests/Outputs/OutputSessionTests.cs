@@ -38,7 +38,7 @@ public sealed class OutputSessionTests
         for (ulong seq = 1; seq <= Batches; seq++) Order(seq);
 
         var kernel = new ReplicaKernel(new(domain, new(0), null!, null!, null!, _links, disk, 1 << 26, 5, static () => 1, new()));
-        var definition = OutputList.Parse("outputs", Output, new())!.Outputs[0];
+        var definition = OutputList.Parse("outputs", Output, new())!.Outputs[0].In(DomainTenant.Default);
         var entries = new OutputEntries(_feed, Read, domain.FeatureLevel);
         _session = new(kernel, _feed, definition, new(1, 1), start: 0, new(definition, Read, domain.FeatureLevel), entries);
     }

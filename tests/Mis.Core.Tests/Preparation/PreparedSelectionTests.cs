@@ -97,7 +97,8 @@ public sealed class PreparedSelectionTests
     private static ItemMaker Maker(string where, Func<byte[]> payload, SelectionCache? prepared = null)
     {
         var text = $"outputs: [{{name: out, gateway: gateway1, to: {{kind: file}}, where: '{where}'}}]\n";
-        return new(OutputList.Parse("outputs", text, new())!.Outputs[0], (_, _) => payload(), FeatureLevels.Newest) { Prepared = prepared };
+        var output = OutputList.Parse("outputs", text, new())!.Outputs[0].In(DomainTenant.Default);
+        return new(output, (_, _) => payload(), FeatureLevels.Newest) { Prepared = prepared };
     }
 
     private static OutputItem? Make(ItemMaker maker, TestBatch batch, bool needsPayload)

@@ -152,6 +152,7 @@ public sealed class SharedGatewayTests
 
     private static string? ErrorIn(string to, int level = FeatureLevels.Newest) => SharedGatewayRules.ErrorIn(Parse(to), Acme, level);
 
-    private static OutputDefinition Parse(string to, string send = "events") =>
-        OutputList.Parse("outputs", $"outputs:\n  - {{name: out, gateway: gateway1, send: {send}, to: {{{to}}}}}\n", new())!.Outputs[0];
+    private static TenantOutput Parse(string to, string send = "events") =>
+        OutputList.Parse("outputs", $"outputs:\n  - {{name: out, gateway: gateway1, send: {send}, to: {{{to}}}}}\n", new())!.Outputs[0]
+            .In(DomainTenant.Default);
 }

@@ -150,7 +150,7 @@ public sealed class ErasureWatchTests : ILinks, IOutputWriters, IOutputStores
 
     void ILinks.Close(NodeIndex to, string reason) => Assert.Fail(reason);
 
-    void IOutputWriters.Open(uint output, int run, OutputDefinition definition, OutputProgress progress) => _starts.Add(progress);
+    void IOutputWriters.Open(uint output, int run, TenantOutput definition, OutputProgress progress) => _starts.Add(progress);
 
     void IOutputWriters.Write(uint output, in WriterItem item) => _written.Add(item.Position);
 

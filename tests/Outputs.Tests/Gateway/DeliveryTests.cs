@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -162,7 +163,7 @@ public sealed class DeliveryTests : IDisposable
 
     private async Task<Delivery> StartAsync(int retries = 0)
     {
-        var context = new DestinationContext("siem", _folder, _time, NullLogger.Instance);
+        var context = new DestinationContext("siem", DomainTenant.Default, _folder, _time, NullLogger.Instance);
         var link = new DestinationLink(new ScriptedDestination(Judge), context, default, error => Report(null, error), default);
         var delivery = new Delivery(link, context, _progress, Report, default);
         await delivery.StartAsync(retries);

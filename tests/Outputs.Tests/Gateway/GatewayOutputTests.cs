@@ -41,7 +41,7 @@ public sealed class GatewayOutputTests
     private static GatewayOutput Make(Recorder recorder)
     {
         const string Text = "outputs:\n  - name: archive\n    gateway: gateway1\n    to:\n      kind: file\n";
-        var definition = Assert.Single(OutputList.Parse("outputs", Text, new())!.Outputs);
+        var definition = Assert.Single(OutputList.Parse("outputs", Text, new())!.Outputs).In(DomainTenant.Default);
         var domain = TestNodes.Domain();
         return new(domain, recorder, recorder, definition, new(1, 1), new("archive", domain, new Counters()));
     }
@@ -63,7 +63,7 @@ public sealed class GatewayOutputTests
         {
         }
 
-        public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
+        public void Open(uint output, int run, TenantOutput definition, OutputProgress progress)
         {
         }
 

@@ -113,7 +113,7 @@ public sealed class GatewayRollbackTests
 
         public void Close(NodeIndex to, string reason) => Assert.Fail(reason);
 
-        public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
+        public void Open(uint output, int run, TenantOutput definition, OutputProgress progress)
         {
             Progress = progress;
             Starts.Add(progress.Position);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Formats;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
@@ -173,7 +174,7 @@ public sealed class OutputWriterFaultTests : IDisposable
     private OutputWriter Start(ScriptedDestination options, OutputProgress? progress = null, int retries = 0)
     {
         var text = $"outputs:\n  - name: siem\n    gateway: gateway1\n    retries: {retries}\n    to:\n      kind: file\n      path: /x\n";
-        var definition = OutputList.Parse("outputs", text, new())!.Outputs[0];
+        var definition = OutputList.Parse("outputs", text, new())!.Outputs[0].In(DomainTenant.Default);
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, (options, new RawFormat()), progress ?? OutputProgress.Behind(0), _folder,
             _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (written, error) =>

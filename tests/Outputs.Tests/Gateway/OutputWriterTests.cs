@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Tests.Sorting;
 using Massif.Reb.Protocol;
@@ -148,7 +149,7 @@ public sealed class OutputWriterTests : IDisposable
         var text = $"outputs:\n  - name: siem\n    gateway: gateway1\n    {setting}\n    to:\n      kind: file\n      path: {Path}\n";
         var outputs = OutputList.Parse("outputs", $"{text}      {to}\n", errors);
         Assert.Empty(errors.Items);
-        var definition = outputs!.Outputs[0];
+        var definition = outputs!.Outputs[0].In(DomainTenant.Default);
         return new(
             after ?? Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), from ?? OutputProgress.Behind(0),
             _folder, time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, error) =>

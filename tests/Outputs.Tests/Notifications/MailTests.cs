@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Massif.Domain;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Notifications;
 using Massif.Outputs.Notifications.Mail;
@@ -75,7 +76,7 @@ public sealed class MailTests : IDisposable
         await using var server = await MailServer.StartAsync();
         server.Unknown = ["boss"];
         var options = To(server) with { Settings = new() { Wait = TimeSpan.Zero } };
-        var context = new DestinationContext("night", _folder, TimeProvider.System, NullLogger.Instance);
+        var context = new DestinationContext("night", DomainTenant.Default, _folder, TimeProvider.System, NullLogger.Instance);
         var now = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
         var alarm = new OutputRecord(new("alarm/1"), now, Samples.Alarm().ToBytes(isDescribed: true));
         Assert.Equal(1UL, await DeliverAsync(retries: 0, alarm));
@@ -106,7 +107,8 @@ public sealed class MailTests : IDisposable
     {
         await using var server = await MailServer.StartAsync();
         server.Unknown = ["boss"];
-        await using var output = (NotifyingDestination)To(server).Create(new("night", _folder, TimeProvider.System, NullLogger.Instance));
+        await using var output =
+            (NotifyingDestination)To(server).Create(new("night", DomainTenant.Default, _folder, TimeProvider.System, NullLogger.Instance));
         var failure = await Assert.ThrowsAsync<DestinationException>(() => output.TestAsync(default));
         Assert.Contains("boss@example.org", failure.Message, StringComparison.Ordinal);
     }

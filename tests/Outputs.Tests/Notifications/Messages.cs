@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Domain;
 using Massif.Outputs.Notifications;
 using Massif.Query;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -31,7 +32,7 @@ internal static class Messages
     public static async Task<string?> SendAsync(NotificationOptions options, Notification message, TimeProvider? time = null)
     {
         await using var transport = options.CreateTransport(
-            new("night", Path.GetTempPath(), time ?? TimeProvider.System, NullLogger.Instance));
+            new("night", DomainTenant.Default, Path.GetTempPath(), time ?? TimeProvider.System, NullLogger.Instance));
         return await transport.SendAsync(message, default);
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Tests.Destinations.Http;
 using Massif.Outputs.Tests.Gateway;
@@ -74,7 +75,7 @@ public sealed class NotificationWriterTests : IDisposable
         var text = $"outputs:\n  - name: night\n    gateway: gateway1\n    send: incidents\n    to: {to}\n";
         var outputs = OutputList.Parse("outputs", text, errors);
         Assert.Empty(errors.Items);
-        var definition = outputs!.Outputs[0];
+        var definition = outputs!.Outputs[0].In(DomainTenant.Default);
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
             _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (progress, error) =>

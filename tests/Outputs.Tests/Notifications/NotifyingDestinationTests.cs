@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Notifications;
 using Massif.Outputs.Notifications.Webhooks;
 using Massif.Outputs.Tests.Destinations.Http;
@@ -70,7 +71,8 @@ public sealed class NotifyingDestinationTests : IDisposable
         var isLimited = true;
         await using var receiver = await HttpReceiver.StartAsync(_ => isLimited ? new(429, RetryAfter: "200") : new(200));
         var options = new WebhookOptions(new(), Destinations.Http.Block.To(receiver));
-        await using var destination = (ITimedDestination)options.Create(new("night", _folder, _time, NullLogger.Instance));
+        await using var destination =
+            (ITimedDestination)options.Create(new("night", DomainTenant.Default, _folder, _time, NullLogger.Instance));
         await destination.OpenAsync(default, default);
         await destination.WriteAsync(Block(Samples.Alarm()), default);
         _time.Advance(TimeSpan.FromSeconds(5));
@@ -133,7 +135,8 @@ public sealed class NotifyingDestinationTests : IDisposable
     public async Task A_link_opens_the_incident_in_its_tenant(string? tenant, string console, string link)
     {
         var options = new ScriptedOptions(_transport) { Settings = new() { Console = new(console) } };
-        var context = new DestinationContext("night", _folder, _time, NullLogger.Instance) { Tenant = tenant };
+        var owner = tenant is null ? DomainTenant.Default : new(1, tenant);
+        var context = new DestinationContext("night", owner, _folder, _time, NullLogger.Instance);
         await using var destination = (ITimedDestination)options.Create(context);
         await destination.OpenAsync(default, default);
         await destination.WriteAsync(Block(Samples.Alarm()), default);
@@ -176,7 +179,7 @@ public sealed class NotifyingDestinationTests : IDisposable
     public async Task People_are_told_if_the_file_with_the_waiting_alarms_is_lost(bool isCorrupt)
     {
         if (isCorrupt) await File.WriteAllTextAsync(Path.Combine(_folder, "night.notified.json"), "{");
-        var context = new DestinationContext("night", _folder, _time, NullLogger.Instance) { HasRecords = true };
+        var context = new DestinationContext("night", DomainTenant.Default, _folder, _time, NullLogger.Instance) { HasRecords = true };
         for (var start = 0; start < 2; start++)
         {
             await using var destination = (ITimedDestination)new ScriptedOptions(_transport).Create(context);
@@ -200,7 +203,7 @@ public sealed class NotifyingDestinationTests : IDisposable
     private async Task<ITimedDestination> OpenAsync()
     {
         var options = new ScriptedOptions(_transport);
-        var destination = (ITimedDestination)options.Create(new("night", _folder, _time, NullLogger.Instance));
+        var destination = (ITimedDestination)options.Create(new("night", DomainTenant.Default, _folder, _time, NullLogger.Instance));
         await destination.OpenAsync(default, default);
         return destination;
     }

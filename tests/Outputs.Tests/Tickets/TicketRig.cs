@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Tests.Destinations.Http;
 using Massif.Outputs.Tests.Gateway;
@@ -31,7 +32,7 @@ internal sealed class TicketRig : IAsyncDisposable
 
     public int Requests => _receiver.Requests.Count;
 
-    public OutputDefinition Output { get; private set; } = null!;
+    public TenantOutput Output { get; private set; } = null!;
 
     public string StateFile => Path.Combine(_folder, "soc.tickets.json");
 
@@ -59,19 +60,23 @@ internal sealed class TicketRig : IAsyncDisposable
         return rig;
     }
 
-    public static (OutputDefinition Output, string Errors) Read(string to)
+    public static (TenantOutput Output, string Errors) Read(string to)
     {
         var errors = new ConfigErrors();
         var outputs = OutputList.Parse("outputs", $"outputs:\n  - name: soc\n    gateway: g\n    send: incidents\n    to: {to}\n", errors)!;
         OutputSettings.Check(outputs);
-        return (outputs.Outputs[0], string.Join('\n', errors.Items));
+        return (outputs.Outputs[0].In(DomainTenant.Default), string.Join('\n', errors.Items));
     }
 
     public async Task RestartAsync(bool isResumed = false)
     {
         if (_destination is not null) await _destination.DisposeAsync();
         _time.Advance(TimeSpan.FromSeconds(1));
-        var context = new DestinationContext("soc", _folder, _time, NullLogger.Instance) { IsResumed = isResumed, HasRecords = isResumed };
+        var context = new DestinationContext("soc", DomainTenant.Default, _folder, _time, NullLogger.Instance)
+        {
+            IsResumed = isResumed,
+            HasRecords = isResumed,
+        };
         _destination = (ITimedDestination)OutputSettings.Of(Output).Options.Create(context);
         await _destination.OpenAsync(default, default);
     }
@@ -145,7 +150,8 @@ internal sealed class TicketRig : IAsyncDisposable
     /// <summary>Runs the output in the gateway's delivery until nothing is due, and returns the number of rejected records.</summary>
     public async Task<ulong> DeliverAsync(int retries, params OutputRecord[] records)
     {
-        var (context, progress) = (new DestinationContext("soc", _folder, _time, NullLogger.Instance), OutputProgress.Behind(0));
+        var (context, progress) =
+            (new DestinationContext("soc", DomainTenant.Default, _folder, _time, NullLogger.Instance), OutputProgress.Behind(0));
         var link = new DestinationLink(OutputSettings.Of(Output).Options, context, default, error => throw new IOException(error), default);
         var delivery = new Delivery(link, context, progress, Report, default);
         await delivery.StartAsync(retries);

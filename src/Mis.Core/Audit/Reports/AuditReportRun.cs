@@ -38,7 +38,7 @@ internal sealed class AuditReportRun(ReportScope scope, CoreLedger ledger, ISear
         if (scope.FindPositions(seal.Position) is { } positions)
         {
             if (archive is null) throw new IOException("this core has no open archive");
-            WaitFor("archive", () => archive.Range.Last >= seal.Position && ledger.Redactions.AreHiddenIn(scope.Tenant.Number));
+            WaitFor("archive", () => archive.Range.Last >= seal.Position && ledger.Redactions.AreHiddenIn(scope.Tenant));
             // A channel that expires early must not hide the outages that the others show.
             var firstKept = scope.Channels.Select(channel => DescribeAbsent(channel, positions, reader, size)).ToList().Min();
             var since = new[] { firstKept, began }.Max();

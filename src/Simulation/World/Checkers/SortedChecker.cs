@@ -21,7 +21,7 @@ internal sealed class SortedChecker(DomainWorld world)
     public long MaxBytes { get; set; } = Unlimited;
 
     /// <summary>Returns a writer that continues an output; null if the output does not sort.</summary>
-    public SortedWriter? Open(uint number, OutputDefinition definition, OutputProgress progress)
+    public SortedWriter? Open(uint number, TenantOutput definition, OutputProgress progress)
     {
         if (definition.OrderWait is not { } wait) return null;
         if (!_outputs.TryGetValue(number, out var output)) _outputs.Add(number, output = new(definition.Name, wait, progress));

@@ -19,7 +19,7 @@ internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway
     public IReadOnlyList<ulong> Written(uint output) => FileOf(output);
 
     /// <inheritdoc />
-    public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
+    public void Open(uint output, int run, TenantOutput definition, OutputProgress progress)
     {
         world.Outputs.Opened(output, definition, progress.Position);
         _writers[output] = new(output, run, progress) { Sorted = world.Outputs.Sorted.Open(output, definition, progress) };

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -18,7 +19,8 @@ internal static class Block
     /// <summary>Makes and opens a destination.</summary>
     public static async Task<IDestination> OpenAsync(DestinationOptions options, TimeProvider? time = null)
     {
-        var destination = options.Create(new("siem", Path.GetTempPath(), time ?? TimeProvider.System, NullLogger.Instance));
+        var destination =
+            options.Create(new("siem", DomainTenant.Default, Path.GetTempPath(), time ?? TimeProvider.System, NullLogger.Instance));
         await destination.OpenAsync(default, default);
         return destination;
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Outputs.Destinations.S3;
 using Massif.Outputs.Formats;
@@ -53,7 +54,10 @@ public sealed class S3DestinationTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task An_erasure_reaches_a_spool_whose_records_have_no_ids_and_only_uploaded_records_count_as_written()
     {
-        var context = new DestinationContext("lake", _folder.At("data"), _folder.Time, NullLogger.Instance) { MaySend = () => false };
+        var context = new DestinationContext("lake", DomainTenant.Default, _folder.At("data"), _folder.Time, NullLogger.Instance)
+        {
+            MaySend = () => false,
+        };
         await using (var closed = new S3Destination(Options, context))
         {
             await closed.WriteAsync(Samples.Records(new RawFormat(), "<13>first", "<13>jdoe", "<13>third", "<13>mary"), default);

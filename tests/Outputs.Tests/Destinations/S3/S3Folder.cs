@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Outputs.Destinations.S3;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -33,7 +34,7 @@ internal sealed class S3Folder : IDisposable
 
     public async Task<S3Destination> OpenAsync(S3DestinationOptions options, string data = "data")
     {
-        var destination = new S3Destination(options, new("lake", At(data), Time, NullLogger.Instance));
+        var destination = new S3Destination(options, new("lake", DomainTenant.Default, At(data), Time, NullLogger.Instance));
         await destination.OpenAsync(default, default);
         return destination;
     }

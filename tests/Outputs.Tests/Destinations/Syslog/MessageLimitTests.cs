@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs.Destinations.Syslog;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -66,7 +67,8 @@ public sealed class MessageLimitTests
     {
         var yaml = $"outputs:\n  - {{name: siem, gateway: g, format: {formatName}, to: {{kind: syslog, host: h, header: {header}}}}}\n";
         var (options, format) = OutputSettings.Of(OutputList.Parse("outputs", yaml, new())!.Outputs[0]);
-        var limit = new MessageLimit((SyslogDestinationOptions)options, new("siem", "", TimeProvider.System, NullLogger.Instance));
+        var limit = new MessageLimit(
+            (SyslogDestinationOptions)options, new("siem", DomainTenant.Default, "", TimeProvider.System, NullLogger.Instance));
         var (fitting, result) = limit.Apply(Samples.Records(format, $"<14>1 - web-1 shop - - - {text}"));
         Assert.All(fitting, record => Assert.InRange(record.Bytes.Length, 1, 8_000));
         return (fitting is [var only] ? Encoding.UTF8.GetString(only.Bytes.Span) : null, result);

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Massif.Domain;
 using Massif.Outputs.Destinations.Syslog;
 using Massif.Outputs.Formats;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -51,7 +52,8 @@ public sealed class RsyslogTests : IDisposable
             await Wait.UntilAsync(
                 () => Task.FromResult(File.Exists(At($"{name}.pid"))),
                 () => $"rsyslog does not start, ended: {rsyslog.HasExited}; {File.ReadAllText(At($"{name}.log"))}");
-            await using var destination = options.Create(new("test", Path.GetTempPath(), TimeProvider.System, NullLogger.Instance));
+            await using var destination =
+                options.Create(new("test", DomainTenant.Default, Path.GetTempPath(), TimeProvider.System, NullLogger.Instance));
             await Wait.UntilAsync(() => OpensAsync(destination), () => $"no connection: {File.ReadAllText(At($"{name}.log"))}");
 
             var format = options.Wrap(new CefFormat());

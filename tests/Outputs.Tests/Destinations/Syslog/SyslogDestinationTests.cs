@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Massif.Domain;
 using Massif.Outputs.Destinations.Syslog;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -149,7 +150,7 @@ public sealed class SyslogDestinationTests : IDisposable
     }
 
     private static IDestination Create(SyslogDestinationOptions options) =>
-        options.Create(new("test", Path.GetTempPath(), TimeProvider.System, NullLogger.Instance));
+        options.Create(new("test", DomainTenant.Default, Path.GetTempPath(), TimeProvider.System, NullLogger.Instance));
 
     private static IReadOnlyList<OutputRecord> Block(params string[] texts) =>
         [.. texts.Select((text, i) => new OutputRecord(new($"{i}"), 0, Encoding.UTF8.GetBytes(text)))];
