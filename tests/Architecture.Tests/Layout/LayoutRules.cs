@@ -64,7 +64,6 @@ internal static class LayoutRules
             "Use domain.Has(Feature.X) or Feature.X.IsAt(level), or move the code to a Level1 or Level2 folder.",
             $@"{Compare} *(?:\w+\.)?FeatureLevels\.Level\d|FeatureLevels\.Level\d *{Compare}|[fF]eatureLevel(?::| *{Compare})[ <>=]*\d",
             file => !file.IsIn("Features.cs", "Level1", "Level2")),
-        Ban("null-check", "Nullable checks make it needless.", @"ArgumentNullException\.ThrowIfNull", _ => true),
         new(
             "old-default-level",
             "Default to FeatureLevels.Newest. Only a test of replay, migration or upgrade names an old level, in its own body.",

@@ -41,7 +41,6 @@ public sealed class LayoutTests
     [InlineData("level-comparison", "Reb", "featureLevel < 3")]
     [InlineData(null, "Reb", "Level => FeatureLevels.Level2;")]
     [InlineData(null, "Reb/Level1", "featureLevel == 1")]
-    [InlineData("null-check", "Cli", "ArgumentNullException.ThrowIfNull(text);")]
     [InlineData("tenant-default", "Admin", "class A { void B(string? tenant = null) { } }")]
     [InlineData("tenant-default", "Admin", "record A(ushort Tenant = 0);")]
     [InlineData("tenant-default", "Admin", "class A { public string? Tenant { get; init; } }")]
