@@ -61,6 +61,7 @@ public sealed class HabitTests(HabitTests.Cores cores) : IClassFixture<HabitTest
     [InlineData("sum by (service) (count_over_time({level=\"error\"}[5m]))", "1970-01-01,billing,1 1970-01-01,shop,1")]
     [InlineData("search index=* logon | search user=admin", "d")]
     [InlineData("* | stats count by service | search service=bill* count>1", "billing,2")]
+    [InlineData("* | stats count by service | search service!=SHOP", "billing,2")]
     public async Task The_translation_of_a_query_finds_what_was_meant(string typed, string expected)
     {
         var error = SubsearchTests.Parse(typed).Error;

@@ -58,8 +58,10 @@ internal static partial class SplunkSearch
     {
         var symbol = pair.Groups["symbol"].Value;
         var value = pair.Groups["number"].Success ? pair.Groups["number"].Value : $"\"{pair.Groups["text"].Value}\"";
-        if (symbol is "=" or "!=" && value.Contains('*', StringComparison.Ordinal)) symbol = symbol == "=" ? "like" : "not like";
-        return $"{pair.Groups["name"].Value} {(symbol == "=" ? "==" : symbol)} {value}";
+        var name = pair.Groups["name"].Value;
+        if (symbol is "=" or "!=" && value.Any(one => one == '*' || char.IsLetter(one)))
+            return symbol == "=" ? $"{name} like {value}" : $"{name} != \"\" and not {name} like {value}";
+        return $"{name} {(symbol == "=" ? "==" : symbol)} {value}";
     }
 
     [GeneratedRegex(@"\[.*\]", RegexOptions.Singleline)]
