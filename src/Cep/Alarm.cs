@@ -20,6 +20,7 @@ public sealed class Alarm
     private const byte Listed = 8; // The indicator lists, then one of the other forms. Only from feature level 3 on.
     private const byte Grouped = 9; // The incident, then one of the other forms. Only from feature level 3 on.
     private const byte Authored = 10; // The rule's author, then one of the other forms. Only from feature level 4 on.
+    private const byte Timed = 11; // The lateness and the withdrawal, then one of the other forms. Only from feature level 5 on.
     private readonly byte[] _key;
     private readonly ImmutableArray<string> _keyFields;
 
@@ -45,6 +46,7 @@ public sealed class Alarm
         (Techniques, Target, Process, Lists) = (other.Techniques, other.Target, other.Process, other.Lists);
         Incident = other.Incident;
         Author = other.Author;
+        Timing = other.Timing;
         (Moves, Related, Links) = (other.Moves, other.Related, other.Links);
         (Events, EventsOmitted) = (other.Events, other.EventsOmitted);
     }
@@ -101,6 +103,9 @@ public sealed class Alarm
 
     /// <summary>Gets whether the events came from an input in mode replay.</summary>
     public bool Replayed { get; internal init; }
+
+    /// <summary>Gets how late this revision is, and whether it withdraws the alarm.</summary>
+    public AlarmTiming Timing { get; internal init; }
 
     /// <summary>Gets the key, in the order of the rule, without fields that the events do not have.</summary>
     public ImmutableArray<AlarmKeyField> Key { get; }
@@ -253,6 +258,12 @@ public sealed class Alarm
             destination.WriteTexts(Lists);
         }
 
+        if (Timing != default)
+        {
+            destination.WriteByte(Timed);
+            Timing.Write(destination);
+        }
+
         destination.WriteByte(version);
         destination.WriteId(Id);
         destination.WriteInt32(Revision);
@@ -312,8 +323,10 @@ public sealed class Alarm
         if (incident is not null) version = reader.ReadByte();
         var lists = version == Listed ? reader.ReadTexts() : [];
         if (!lists.IsEmpty) version = reader.ReadByte();
+        var timing = version == Timed ? AlarmTiming.Read(ref reader) : default;
+        if (timing != default) version = reader.ReadByte();
         if (version is < Version or > OfProcess)
-            throw new FormatException($"Unsupported alarm version {version}; this program reads {Version} to {Authored}.");
+            throw new FormatException($"Unsupported alarm version {version}; this program reads {Version} to {Timed}.");
         var id = reader.ReadId();
         var (revision, closes) = (reader.ReadInt32(), reader.ReadInt64());
         var (rule, ruleVersion, title, severity) =
@@ -341,6 +354,7 @@ public sealed class Alarm
             Edges = edges,
             Channels = channels,
             Replayed = replayed,
+            Timing = timing,
             Lists = lists,
             First = reader.ReadInt64(),
             Last = reader.ReadInt64(),

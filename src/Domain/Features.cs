@@ -326,6 +326,9 @@ public enum Feature
 
     /// <summary>Stages have exact percentiles and empty intervals, compare times with numbers, and skip rows that lack a value.</summary>
     ExactStages,
+
+    /// <summary>Rules, schedules and searches use when an event happened, in whatever order events arrive. Alarms can be late.</summary>
+    EventTimes,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -49,18 +49,19 @@ public readonly ref struct EventView
         ? BinaryPrimitives.ReadInt16LittleEndian(_header[EventFormat.OffsetMinutesAt..])
         : null;
 
-    /// <summary>
-    /// Gets when it happened: the trusted time, or for a replayed event the time in the line. A live source can never choose it.
-    /// </summary>
-    public long EventTime => (Flags & EventFlags.Replayed) != 0 ? Time ?? TimeObserved : TimeObserved;
+    /// <summary>Gets when it happened, as <see cref="EventTimes.Of"/> defines it.</summary>
+    public long EventTime => EventTimes.Of(OwnTime, TimeObserved);
+
+    /// <summary>Gets its time on the arrival clock: the trusted time, or for a replayed event the time in the line.</summary>
+    public long ArrivalTime => (Flags & EventFlags.Replayed) != 0 ? Time ?? TimeObserved : TimeObserved;
 
     /// <summary>Gets <c>@timestamp</c> as its JSON has it: the time in the line, or else the trusted time.</summary>
     public long OwnTime => Time ?? TimeObserved;
 
-    /// <summary>Gets the time for windows: the event time, as it was before <see cref="FutureTime"/> limited it.</summary>
+    /// <summary>Gets <see cref="ArrivalTime"/> as it was before <see cref="FutureTime"/> limited it.</summary>
     public long WindowTime => (Flags & EventFlags.Replayed) == 0 ? TimeObserved
-        : (Flags & EventFlags.Future) == 0 ? EventTime
-        : unchecked(EventTime + FutureTime.AheadOf(Attributes));
+        : (Flags & EventFlags.Future) == 0 ? ArrivalTime
+        : unchecked(ArrivalTime + FutureTime.AheadOf(Attributes));
 
     /// <summary>Gets the syslog facility, 0..23.</summary>
     public int Facility => _header[EventFormat.PriAt] >> 3;
@@ -221,7 +222,7 @@ public readonly ref struct EventView
     }
 
     /// <summary>Returns its time on a clock.</summary>
-    public long TimeOn(EventClock clock) => clock == EventClock.Own ? OwnTime : EventTime;
+    public long TimeOn(EventClock clock) => clock == EventClock.Own ? OwnTime : ArrivalTime;
 
     /// <summary>Reads a number or time field; false when absent.</summary>
     public bool TryGetNumber(EventField field, out long number)

@@ -24,7 +24,7 @@ public static class FutureTime
     /// <summary>Gives a draft the time of the replayed event from which it follows, and also how far that one was ahead.</summary>
     public static void CopyTime(in EventView from, EventDraft to)
     {
-        to.Time = from.EventTime;
+        to.Time = from.ArrivalTime;
         if ((from.Flags & EventFlags.Future) == 0) return;
         to.Flags |= EventFlags.Future;
         to.SetAttribute(Label, AheadOf(from.Attributes));

@@ -109,7 +109,7 @@ public sealed class OutputTests
             (draft.Flags, draft.Time) = (flags, claimed);
         });
         Assert.True(BatchReader.TryOpen(bytes, out var batch, out _));
-        return batch[0].EventTime;
+        return batch[0].ArrivalTime;
     }
 
     private static byte[] Build(Action<EventDraft> fill)

@@ -161,7 +161,7 @@ public sealed class HeaderTests
         Assert.Equal("4711", translated[EventField.PeerPort]);
         Assert.Equal(Translated.Received, translated.View.TimeObserved);
         Assert.Equal("2026-11-20T12:00:01.000000000Z", translated.Time);
-        Assert.Equal(translated.View.TimeObserved, translated.View.EventTime);
+        Assert.Equal(translated.View.TimeObserved, translated.View.ArrivalTime);
         Assert.Equal(
             (TimeQuality.Sync, 100u, EventTransport.Tcp),
             (translated.View.Quality, translated.View.ErrorMicros!.Value, translated.View.Transport));
@@ -174,7 +174,7 @@ public sealed class HeaderTests
         var translated = Translated.From("<38>Nov 20 12:00:01 host1 app: x"u8, context);
 
         Assert.Contains("replayed", translated.Flags);
-        Assert.Equal(translated.View.Time, translated.View.EventTime);
+        Assert.Equal(translated.View.Time, translated.View.ArrivalTime);
     }
 
     [Fact]

@@ -88,7 +88,7 @@ public sealed class YearTests
             var line = now.AddHours(hours).ToString("MMM dd HH:mm:ss", CultureInfo.InvariantCulture) + " web-1 app: ";
             EventTranslator.Standard.Translate(Encoding.UTF8.GetBytes(line + """{"msg":"x","ahead_ns":7}"""), context, draft);
             encoded.Set(draft);
-            Assert.Equal(Nanoseconds(now.AddHours(Math.Min(hours, 0))), encoded.View.EventTime);
+            Assert.Equal(Nanoseconds(now.AddHours(Math.Min(hours, 0))), encoded.View.ArrivalTime);
             Assert.Equal(Nanoseconds(now.AddHours(hours)), encoded.View.WindowTime);
             Assert.Equal(hours > 0, draft.Flags.HasFlag(EventFlags.Future));
         }

@@ -43,7 +43,7 @@ internal sealed class BlockSummaryBuilder
     public void Add(in EventView view, bool isLikePrevious)
     {
         if (_isAbandoned) return;
-        var (time, mask) = (view.EventTime, view.Mask);
+        var (time, mask) = (view.ArrivalTime, view.Mask);
         if (_events++ == 0 || !isLikePrevious || time / Minute != _minute) SelectGroup(view, time);
         ref var group = ref CollectionsMarshal.AsSpan(_groups)[_group];
         group = new(Math.Min(group.FirstTime, time), Math.Max(group.LastTime, time), group.Kind, group.Events + 1);

@@ -149,7 +149,7 @@ internal sealed class ColumnIndexBuilder
     /// <summary>Adds an event, with the number of its header and a mask of the text fields whose trigrams must be added.</summary>
     private void Add(in EventView view, int header, ulong texts, bool hasSameHeader)
     {
-        var time = view.EventTime;
+        var time = view.ArrivalTime;
         Times = (Math.Min(Times.First, time), Math.Max(Times.Last, time));
         var isLikePrevious = hasSameHeader && HasNamesOfPrevious(view);
         AddKind(view, header, isLikePrevious);

@@ -54,7 +54,7 @@ internal sealed class SegmentPacker : IBlockPacker
         if (!BatchReader.TryOpen(bytes, out var batch, out _)) return false;
         if (_columns.TryAdd(bytes, batch)) return true;
         _plainEvents += batch.Count;
-        foreach (var view in batch) Note(view.Channel, (view.EventTime, view.EventTime));
+        foreach (var view in batch) Note(view.Channel, (view.ArrivalTime, view.ArrivalTime));
         return false;
     }
 

@@ -26,7 +26,7 @@ internal static class ExpiredCopies
         foreach (var view in batch)
         {
             foreach (var hold in holds)
-                if (hold.Keeps(Math.Min(view.EventTime, placed.Time), placed.Time) || hold.Times.Has(view.OwnTime)) return true;
+                if (hold.Keeps(Math.Min(view.ArrivalTime, placed.Time), placed.Time) || hold.Times.Has(view.OwnTime)) return true;
         }
 
         return false;

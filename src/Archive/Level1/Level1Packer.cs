@@ -41,7 +41,7 @@ internal sealed class Level1Packer : IBlockPacker
         for (var events = batch.GetEnumerator(); events.MoveNext(); _events++)
         {
             var view = events.Current;
-            _times = (Math.Min(_times.First, view.EventTime), Math.Max(_times.Last, view.EventTime));
+            _times = (Math.Min(_times.First, view.ArrivalTime), Math.Max(_times.Last, view.ArrivalTime));
             _index.Add(view, events.HeaderNumber);
         }
     }

@@ -37,7 +37,7 @@ internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = n
     /// <summary>Gets whether the rows of shaped columns are taken without their order.</summary>
     public bool TakesRowsAtOnce => TakeTable is not null || (Fields is not null && TakeAlike is not null);
 
-    /// <summary>Gets the fields that <see cref="EventView.EventTime"/> reads.</summary>
+    /// <summary>Gets the fields that <see cref="EventView.ArrivalTime"/> reads.</summary>
     public static FieldSet Times { get; } = FieldSet.Of(EventField.Time, EventField.TimeObserved);
 }
 

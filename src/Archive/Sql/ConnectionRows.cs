@@ -52,7 +52,7 @@ internal static class ConnectionRows
         if (!view.TryGetAddress(EventField.SourceAddress, out var source)
             || !view.TryGetAddress(EventField.DestinationAddress, out var destination)
             || !view.TryGetNumber(EventField.DestinationPort, out var port)) return;
-        var key = new Connection(source, destination, view.EventTime / Minute * Minute, port, TransportOf(view.Attributes));
+        var key = new Connection(source, destination, view.ArrivalTime / Minute * Minute, port, TransportOf(view.Attributes));
         rows.Write(MemoryMarshal.AsBytes<(Connection, long)>([(key, view.TryGetNumber(EventField.Count, out var count) ? count : 1)]));
     }
 

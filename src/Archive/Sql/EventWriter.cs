@@ -44,7 +44,7 @@ internal sealed class EventWriter(EventColumn[] columns, string[] labels) : IDis
     {
         switch (columns[column].Name)
         {
-            case EventColumn.Time: rows.Set(column, Finite(view.EventTime)); break;
+            case EventColumn.Time: rows.Set(column, Finite(view.ArrivalTime)); break;
             case EventColumn.Position: rows.Set(column, (long)batch.Position); break;
             case EventColumn.Edge: rows.Set(column, Encoding.UTF8.GetBytes(batch.Edge)); break;
             default:

@@ -8,6 +8,14 @@ namespace Massif.Cep;
 /// </remarks>
 public sealed record CorrelationLimits
 {
+    /// <summary>For how long a key keeps its history for late events, in nanoseconds: 24 hours.</summary>
+    public const long LatenessMax = 24 * 3_600 * 1_000_000_000L;
+
+    /// <summary>
+    /// Whether live events count at their arrival, and replayed ones in separate tables for each edge, as below feature level 5.
+    /// </summary>
+    public bool CountsByArrival { get; init; }
+
     /// <summary>Most keys of a table. Default 100,000.</summary>
     public int Keys { get; init; } = 100_000;
 

@@ -283,7 +283,9 @@ public sealed class CorrelationEngine
             index = match.Index;
             _matches++;
             taken++;
-            var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
+            var time = match.IsReplayed
+                ? edge.TimeOfReplayed(match.Time, LatestTime)
+                : Math.Min(_limits.CountsByArrival ? match.Arrival : match.Time, LatestTime);
             if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
             {
                 if (taken >= prefetched)

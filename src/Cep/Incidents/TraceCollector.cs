@@ -13,8 +13,8 @@ public sealed class TraceCollector
     /// <summary>Adds a valid event.</summary>
     public void Add(in EventView view)
     {
-        _first = Math.Min(_first, EventTime.Of(view));
-        _last = Math.Max(_last, EventTime.Of(view));
+        _first = Math.Min(_first, EventTime.ArrivalOf(view));
+        _last = Math.Max(_last, EventTime.ArrivalOf(view));
         if (view.Stored(EventField.UserName) is { IsEmpty: false } user)
             _digests.Add(ErasedTraces.OfUser(EventText.Decode(user)));
 

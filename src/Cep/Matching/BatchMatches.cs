@@ -197,7 +197,7 @@ public sealed class BatchMatches
 public readonly record struct UndecidedRule(int Rule, int FirstEvent, int Events);
 
 /// <summary>An event that counts for a rule.</summary>
-/// <param name="Time">Its time, before any limit.</param>
+/// <param name="Time">When it happened, before any limit.</param>
 /// <param name="Value">What the rule remembers of it.</param>
 /// <param name="Rule">Index of the rule.</param>
 /// <param name="Index">Index of the event in the batch.</param>
@@ -208,6 +208,9 @@ public readonly record struct UndecidedRule(int Rule, int FirstEvent, int Events
 internal readonly record struct RuleMatch(
     long Time, long Value, int Rule, int Index, uint Count, short Channel, bool IsReplayed, int KeyLength)
 {
+    /// <summary>Gets the trusted time of the edge, before any limit.</summary>
+    public long Arrival { get; init; }
+
     /// <summary>Gets where the key begins.</summary>
     public int KeyAt { get; init; }
 
@@ -218,5 +221,6 @@ internal readonly record struct RuleMatch(
     public bool Fits(RuleSet rules, int channels, int events) =>
         (uint)Rule < (uint)rules.Rules.Length && (uint)Index < (uint)events && Channel >= -1 && Channel < channels && Count > 0
         && KeyLength >= 0 && KeyLength <= rules.Rules[Rule].KeyBytesMax && Time is >= EventTime.Min and <= EventTime.Max
+        && Arrival is >= EventTime.Min and <= EventTime.Max
         && (rules.Rules[Rule].Model is not { } model || (byte)Value < model.Activities.Length);
 }

@@ -181,7 +181,8 @@ public sealed class EventMatcher
                 }
 
                 var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
-                found.Add(new(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length));
+                var match = new RuleMatch(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length);
+                found.Add(match with { Arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max) });
             }
         }
     }

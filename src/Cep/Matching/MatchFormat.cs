@@ -16,7 +16,7 @@ internal static class MatchFormat
     private const int DistanceShift = 2, MaxDistance = 7, RuleShift = 5;
 
     private const int MinMatchBytes = 2;
-    private const int MaxNumbersPerMatch = 8;
+    private const int MaxNumbersPerMatch = 9;
 
     private static readonly RuleMatch BeforeFirst = new(Time: 0, Value: 0, Rule: 0, Index: 0, Count: 1, Channel: 0, false, KeyLength: 0);
 
@@ -89,7 +89,7 @@ internal static class MatchFormat
 
     private static int WriteNumbers(Span<byte> bytes, in RuleMatch match, in RuleMatch previous, int distance)
     {
-        var isNewEvent = (match.Index, match.Time) != (previous.Index, previous.Time);
+        var isNewEvent = (match.Index, match.Time, match.Arrival) != (previous.Index, previous.Time, previous.Arrival);
         var isNewOrigin = (match.Count, match.Channel, match.IsReplayed) != (previous.Count, previous.Channel, previous.IsReplayed);
         var head = (match.Rule << RuleShift) | (distance << DistanceShift) | (isNewOrigin ? NewOrigin : 0) | (isNewEvent ? NewEvent : 0);
         var length = BinaryForm.WriteVariable(bytes, (ulong)head);
@@ -98,6 +98,7 @@ internal static class MatchFormat
         {
             length += BinaryForm.WriteVariable(bytes[length..], (ulong)(match.Index - previous.Index));
             length += BinaryForm.WriteDifference(bytes[length..], match.Time, previous.Time);
+            length += BinaryForm.WriteDifference(bytes[length..], match.Arrival, previous.Arrival);
         }
 
         if (isNewOrigin)
@@ -117,6 +118,7 @@ internal static class MatchFormat
         {
             var index = previous.Index + ReadUpTo(ref reader, BatchBuilder.EventsMax - previous.Index);
             match = match with { Index = index, Time = reader.ReadDifference(previous.Time) };
+            match = match with { Arrival = reader.ReadDifference(previous.Arrival) };
         }
 
         if ((head & NewOrigin) == 0) return match;

@@ -111,7 +111,7 @@ internal sealed class Sightings
         if (source == LinkSource.None || (source == LinkSource.Listed && !isSample && !mayList)) return;
         var hasPeer = IpAddress.TryRead(view.Stored(EventField.PeerAddress), out var peer);
         _ = IpAddress.TryRead(view.Stored(EventField.SourceAddress), out var from);
-        var seen = new Sighting(from, EventTime.Of(view), (uint)peer.Value, channel, source, (view.Flags & EventFlags.Replayed) != 0, 0, 0);
+        var seen = new Sighting(from, EventTime.ArrivalOf(view), (uint)peer.Value, channel, source, (view.Flags & EventFlags.Replayed) != 0, 0, 0);
         var host = view.Stored(EventField.Host);
         switch (source)
         {

@@ -55,6 +55,10 @@ internal static class EventTime
     /// <summary>A time before every event, by more than any window.</summary>
     public const long Never = Min - (1L << 61);
 
-    /// <summary>Returns the time of an event, limited to the range.</summary>
-    public static long Of(in EventView view) => Math.Clamp(view.WindowTime, Min, Max);
+    /// <summary>Returns when an event happened, limited to the range. A replayed one keeps its distance from the others.</summary>
+    public static long Of(in EventView view) =>
+        Math.Clamp((view.Flags & EventFlags.Replayed) == 0 ? view.EventTime : view.WindowTime, Min, Max);
+
+    /// <summary>Returns the time at which an event counts below feature level 5, limited to the range.</summary>
+    public static long ArrivalOf(in EventView view) => Math.Clamp(view.WindowTime, Min, Max);
 }

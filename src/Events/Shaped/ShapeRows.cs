@@ -34,7 +34,7 @@ public sealed class ShapeRows
     public IEnumerable<ArraySegment<byte>> LabelNames =>
         Template.Slots.Skip(Template.Values).Take(Template.Labels).Select(slot => slot.Name);
 
-    /// <summary>Gets the earliest and the latest <see cref="EventView.EventTime"/>.</summary>
+    /// <summary>Gets the earliest and the latest <see cref="EventView.ArrivalTime"/>.</summary>
     public (long First, long Last) Times => TimesOn(EventClock.Arrival).Bounds;
 
     /// <summary>Gets the earliest and the latest <see cref="EventView.OwnTime"/>.</summary>

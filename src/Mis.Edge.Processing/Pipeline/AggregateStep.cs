@@ -81,8 +81,8 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
         }
 
         repeats.Count += view.Count;
-        repeats.Start = Math.Min(repeats.Start, view.TimeFirst ?? view.EventTime);
-        repeats.End = Math.Max(repeats.End, view.TimeLast ?? view.EventTime);
+        repeats.Start = Math.Min(repeats.Start, view.TimeFirst ?? view.ArrivalTime);
+        repeats.End = Math.Max(repeats.End, view.TimeLast ?? view.ArrivalTime);
         if (arrival.IsAwaited) _awaited.Add(window);
         var input = arrival.Input ?? AnyInput;
         if (window.End > _keptUntil.GetValueOrDefault(input)) _keptUntil[input] = window.End;

@@ -38,7 +38,7 @@ internal sealed class AlertEvent(string edge)
         draft.SetText(EventField.Message, Encoding.UTF8.GetBytes(probe.Title));
         foreach (var field in Copied) Copy(field, last, draft);
         draft.SetText(EventField.RuleName, probe.Name.Utf8);
-        draft.SetSpan(first.EventTime, last.EventTime);
+        draft.SetSpan(first.ArrivalTime, last.ArrivalTime);
         draft.Channel = EventChannel.Encode(Encoding.UTF8.GetString(last.Channel));
         // Who may read the channel of the alert may not be allowed to read that of the first event.
         if (!ReferenceEquals(alert.First, alert.Last) && first.Channel.SequenceEqual(last.Channel))

@@ -68,7 +68,7 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
         WriteHeader(destination, new()
         {
             Priority = (view.Facility * 8) + view.Severity,
-            Time = view.EventTime,
+            Time = view.ArrivalTime,
             Host = host,
             Program = isFinding ? ProbeFinding.ProgramUtf8 : view.Text(EventField.App),
             Process = isFinding ? default : view.Text(EventField.ProcId),

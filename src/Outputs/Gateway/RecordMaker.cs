@@ -77,7 +77,7 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             var view = one.Batch.Events[one.Number] with { Cutoff = cutoff, Placement = one.Placement };
             var before = _bytes.WrittenCount;
             format.Write(_bytes, view, id);
-            Records.Add(new(new(id) { Step = number }, view.EventTime, EndLine(before)));
+            Records.Add(new(new(id) { Step = number }, view.ArrivalTime, EndLine(before)));
         }
     }
 
@@ -108,7 +108,7 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             var id = new EventId(edge, head.Source.Number, head.Seq, index);
             var before = _bytes.WrittenCount;
             format.Write(_bytes, view with { Cutoff = cutoff }, id);
-            Records.Add(new(new(id), view.EventTime, EndLine(before)));
+            Records.Add(new(new(id), view.ArrivalTime, EndLine(before)));
             number++;
         }
     }

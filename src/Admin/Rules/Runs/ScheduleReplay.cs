@@ -74,7 +74,7 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
             {
                 if (rule.Search.FixedFilter?.Holds(next.Current) == false) continue;
                 indexes.Add(index);
-                latest = Math.Max(latest, next.Current.EventTime);
+                latest = Math.Max(latest, next.Current.ArrivalTime);
             }
 
             if (indexes.Count > 0) rule.Retain(new(_position, edge, seq, copy ??= batch.ToArray(), indexes, latest));
@@ -196,7 +196,7 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
                 {
                     for (; reached < index; reached++) next.MoveNext();
                     var view = next.Current;
-                    if ((view.EventTime >= since || batch.Position > newAfter) && where?.Holds(view) != false)
+                    if ((view.ArrivalTime >= since || batch.Position > newAfter) && where?.Holds(view) != false)
                         stages.Add(view, new(batch.Position, index), new(batch.Edge, 1, batch.Seq, index));
                 }
             }

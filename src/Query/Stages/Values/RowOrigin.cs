@@ -35,7 +35,7 @@ internal sealed record RowOrigin(
 
     /// <summary>Returns the origin of the row of one event.</summary>
     public static RowOrigin Of(in EventView view, PlacedEvent placed, bool isNew) => new(
-        [placed], 1, isNew ? 1 : 0, view.EventTime, view.EventTime, [EventText.Decode(view.Channel)], RaisingEvent.Of(view),
+        [placed], 1, isNew ? 1 : 0, view.ArrivalTime, view.ArrivalTime, [EventText.Decode(view.Channel)], RaisingEvent.Of(view),
         IsReplayed: (view.Flags & EventFlags.Replayed) != 0);
 
     /// <summary>Returns the origin of a row that stands for two.</summary>

@@ -1,0 +1,11 @@
+namespace Massif.Events;
+
+/// <summary>Defines when an event happened, for the events of all releases.</summary>
+public static class EventTimes
+{
+    /// <summary>How far a timestamp can be ahead of arrival, in nanoseconds. Clocks differ, and sources round their times.</summary>
+    public const long AheadMax = 10_000_000_000;
+
+    /// <summary>Returns the timestamp of an event, or its arrival if the timestamp lies in the future.</summary>
+    public static long Of(long timestamp, long arrival) => (Int128)timestamp - arrival > AheadMax ? arrival : timestamp;
+}
