@@ -95,11 +95,12 @@ internal sealed class KeyEviction
         }
     }
 
-    /// <summary>Visits each event that has an amount. Its time is reduced by <see cref="KeyWindow.ExtraAge"/>.</summary>
+    /// <summary>Visits each event that has an amount. Its arrival is reduced by <see cref="KeyWindow.ExtraAge"/>.</summary>
     private void Visit<T>(T user)
         where T : struct, IVisitor
     {
         var (keys, edges, counts) = (_keys, Edges, new int[Edges.Count]);
+        var arrivals = new long[Edges.Count];
         var ageOfOnly = KeyWindow.ExtraAge(1, isLearning: false, _rule);
         var perEvent = _measure switch { TableMeasure.Keys => 0, TableMeasure.Events => 1, _ => _rule.EventBytes };
         var perKey = _measure switch { TableMeasure.Keys => 1, TableMeasure.Events => 0, _ => KeyTable.KeyBytes };
@@ -111,17 +112,23 @@ internal sealed class KeyEviction
             var amountOfLast = perEvent + perKey + (countsNames ? keys.NameOf(key).Length : 0);
             if (items.Length == 1 && !isLearning)
             {
-                user.Take(edges.Of(items[0]), items[0].Time - ageOfOnly, amountOfLast);
+                user.Take(edges.Of(items[0]), items[0].Arrival - ageOfOnly, amountOfLast);
                 continue;
             }
 
-            foreach (ref readonly var item in items) counts[edges.Of(item)]++;
+            foreach (ref readonly var item in items)
+            {
+                var edge = edges.Of(item);
+                arrivals[edge] = counts[edge]++ == 0 ? item.Arrival : Math.Max(arrivals[edge], item.Arrival);
+            }
+
             for (var i = items.Length - 1; i >= 0; i--)
             {
                 var edge = edges.Of(items[i]);
-                var amount = counts[edge] > 0 ? amountOfLast : perEvent; // The key itself counts with the last event of each edge.
-                if (amount > 0) user.Take(edge, items[i].Time - KeyWindow.ExtraAge(counts[edge], isLearning, _rule), amount);
-                counts[edge] = 0;
+                var count = items[i].Arrival == arrivals[edge] ? counts[edge] : 0;
+                var amount = count > 0 ? amountOfLast : perEvent; // The key itself counts with the last event of each edge.
+                if (amount > 0) user.Take(edge, items[i].Arrival - KeyWindow.ExtraAge(count, isLearning, _rule), amount);
+                counts[edge] -= count;
             }
         }
     }

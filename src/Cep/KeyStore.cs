@@ -14,7 +14,7 @@ namespace Massif.Cep;
 internal sealed class KeyStore(Rule rule, OccurrencePool pool, int keysMax)
 {
     /// <summary>Bytes per unit of capacity: a key, at most four slots of the index, and a window without its array.</summary>
-    public const int BytesPerKey = 48 + (4 * sizeof(uint)) + 56;
+    public const int BytesPerKey = Occurrence.Bytes + 16 + (4 * sizeof(uint)) + 64;
 
     private const int KeysMin = 16, WindowsMin = 4, NameBytesMin = 256;
     private const int OneEvent = -1, NoEvent = -2; // Values of Key.Window.
@@ -113,7 +113,7 @@ internal sealed class KeyStore(Rule rule, OccurrencePool pool, int keysMax)
         else if (state.Only.Time <= time) state.Window = NoEvent;
     }
 
-    /// <summary>Removes the events of each edge up to a time, and keys without events. The other keys keep their order.</summary>
+    /// <summary>Removes the events of each edge that arrived up to a time, and empty keys. The other keys keep their order.</summary>
     /// <param name="edges">The edges.</param>
     /// <param name="until">The time for each edge, which is compared after subtracting <see cref="KeyWindow.ExtraAge"/>.</param>
     /// <returns>The number of remaining events.</returns>
@@ -125,7 +125,7 @@ internal sealed class KeyStore(Rule rule, OccurrencePool pool, int keysMax)
         var (kept, removedBytes, unmoved) = (0, 0, 0); // Names move in runs; the current one starts at the offset unmoved.
         foreach (ref var state in keys)
         {
-            if (state.Window == OneEvent ? state.Only.Time - extraAge <= until[edges.Of(state.Only)] : state.Window == NoEvent)
+            if (state.Window == OneEvent ? state.Only.Arrival - extraAge <= until[edges.Of(state.Only)] : state.Window == NoEvent)
             {
                 MoveNames(unmoved, state.NameAt, removedBytes);
                 (unmoved, removedBytes) = (state.NameAt + state.NameLength, removedBytes + state.NameLength);

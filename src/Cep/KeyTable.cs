@@ -2,7 +2,7 @@ using Massif.Query;
 
 namespace Massif.Cep;
 
-/// <summary>State of one rule for the live events of all edges, or for the replayed events of one edge, with one window per key.</summary>
+/// <summary>State of one rule, with one window per key. Below feature level 5, each edge has another one for replayed events.</summary>
 /// <remarks>
 /// Keys are ordered by their first event, so the state depends only on the events. Alarms remain exact for events that are at least w later
 /// than those that a full table has removed.
@@ -42,7 +42,7 @@ internal sealed class KeyTable
     /// </summary>
     public static long BytesMax(Rule rule, CorrelationLimits limits)
     {
-        const int Doubled = 2, WindowSpare = 4, OccurrenceBytes = 32, ArrayHead = 24;
+        const int Doubled = 2, WindowSpare = 4, OccurrenceBytes = Occurrence.Bytes, ArrayHead = 24;
         var names = Doubled * (long)limits.Keys * rule.KeyBytesMax;
         var keys = Doubled * (long)limits.Keys * KeyStore.BytesPerKey;
         var windows = limits.Keys * (ArrayHead + ((long)OccurrencePool.LengthMin * OccurrenceBytes));
@@ -63,6 +63,9 @@ internal sealed class KeyTable
 
     /// <summary>Gets the edge whose replayed events are in it; null for live events.</summary>
     public string? Edge { get; }
+
+    /// <summary>Gets the streams of the events.</summary>
+    public StreamTable Streams => _total.Streams;
 
     /// <summary>Gets the number of keys.</summary>
     public int KeyCount => _keys.Count;
@@ -90,8 +93,7 @@ internal sealed class KeyTable
     /// <param name="window">The events of the alarm, oldest first; valid until <see cref="Clear"/>.</param>
     public bool Add(ReadOnlySpan<byte> name, int hash, in Occurrence item, out int key, out ReadOnlySpan<Occurrence> window)
     {
-        if (OccurrenceCount >= _limits.Occurrences) MakeRoom(TableMeasure.Events);
-        key = FindOrAdd(name, hash);
+        key = Reserve(name, hash);
         bool reached;
         int start = 0, end = 1;
         if (_rule.Kind != RuleKind.FirstSeen && _keys.TrySetOnly(key, _rule.Kind == RuleKind.Distinct ? item with { Count = 1 } : item))
@@ -113,19 +115,101 @@ internal sealed class KeyTable
     /// <summary>Adds an event that waits for an answer.</summary>
     public void AddWaiting(ReadOnlySpan<byte> name, int hash, in Occurrence item)
     {
+        var key = Reserve(name, hash);
+        if (IsFull(key)) MakeRoom(key);
+        Insert(key, item);
+    }
+
+    /// <inheritdoc cref="KeyStore.Find" />
+    public int Find(ReadOnlySpan<byte> name, int hash) => _keys.Find(name, hash);
+
+    /// <summary>Returns the number of a key, which may be new, after making room in the table for one event.</summary>
+    public int Reserve(ReadOnlySpan<byte> name, int hash)
+    {
         if (OccurrenceCount >= _limits.Occurrences) MakeRoom(TableMeasure.Events);
-        var key = FindOrAdd(name, hash);
+        return FindOrAdd(name, hash);
+    }
+
+    /// <summary>Returns whether a key has as many events as it may have.</summary>
+    public bool IsFull(int key) => _keys.ItemsOf(key).Length >= _perKey;
+
+    /// <summary>Frees a quarter of a key that is full.</summary>
+    public void MakeRoom(int key)
+    {
         var before = _keys.ItemsOf(key).Length;
-        if (!_keys.TrySetOnly(key, item))
+        MakeRoom(ref _keys.WindowOf(key));
+        Recount(key, before);
+    }
+
+    /// <summary>Adds an event to a key that has room, without testing its windows. Returns its index.</summary>
+    public int Insert(int key, in Occurrence item)
+    {
+        var (kind, place) = (_rule.Kind, 0);
+        if (kind == RuleKind.FirstSeen || !_keys.TrySetOnly(key, kind == RuleKind.Distinct ? item with { Count = 1 } : item))
         {
-            ref var state = ref _keys.WindowOf(key);
-            if (before >= _perKey) MakeRoom(ref state);
-            state.Remember(item, _rule, _pool);
+            ref var window = ref _keys.WindowOf(key);
+            place = kind is RuleKind.Distinct or RuleKind.FirstSeen ? window.InsertValue(item, _rule, _pool) : window.Remember(item, _rule, _pool);
         }
 
-        OccurrenceCount += _keys.ItemsOf(key).Length - before;
-        NextDue = Math.Min(NextDue, DueOf(item));
+        if (kind == RuleKind.Absence && item.IsWaiting) NextDue = Math.Min(NextDue, DueOf(item));
+        OccurrenceCount++;
         CountBytes();
+        return place;
+    }
+
+    /// <summary>Removes events of a key by their index.</summary>
+    public void RemoveRange(int key, int start, int count)
+    {
+        if (count <= 0) return;
+        _keys.WindowOf(key).RemoveRange(start, count, _rule);
+        OccurrenceCount -= count;
+        CountBytes();
+    }
+
+    /// <summary>Removes an event of a key that has a later one with the same value.</summary>
+    public void RemoveRepeated(int key, int place)
+    {
+        _keys.WindowOf(key).RemoveAt(place, _rule);
+        OccurrenceCount--;
+        CountBytes();
+    }
+
+    /// <summary>Removes the events of a key that match. It asks for them oldest first.</summary>
+    public void RemoveWhere(int key, Func<Occurrence, bool> matches)
+    {
+        var before = _keys.ItemsOf(key).Length;
+        _keys.WindowOf(key).RemoveAll(matches, _rule);
+        Recount(key, before);
+    }
+
+    /// <summary>Returns the window of a key, for operations that neither add nor remove events.</summary>
+    public ref KeyWindow WindowOf(int key) => ref _keys.WindowOf(key);
+
+    /// <summary>Returns when the first event of a key has waited long enough; <see cref="Never"/> if none waits.</summary>
+    public long FirstDueOf(int key)
+    {
+        var due = Never;
+        foreach (ref readonly var item in _keys.ItemsOf(key))
+        {
+            if (item.Time >= due) break;
+            if (item.IsWaiting) due = Math.Min(due, DueOf(item));
+        }
+
+        return due;
+    }
+
+    /// <summary>Returns the full second at which an event has waited long enough. Keys are looked through once a second at most.</summary>
+    public long DueOf(in Occurrence waiting)
+    {
+        const long Second = 1_000_000_000;
+        return (Math.Max(waiting.Time + _rule.WindowNanoseconds, waiting.Arrival) / Second * Second) + Second;
+    }
+
+    /// <summary>Updates <see cref="NextDue"/> after events have stopped waiting.</summary>
+    public void FindNextDue()
+    {
+        NextDue = Never;
+        for (var key = 0; key < _keys.Count; key++) NextDue = Math.Min(NextDue, FirstDueOf(key));
     }
 
     /// <summary>Takes an answer: the events of the key up to its time wait no longer.</summary>
@@ -156,9 +240,7 @@ internal sealed class KeyTable
 
         CountBytes();
         window = [];
-        NextDue = Never;
-        for (var i = 0; i < _keys.Count; i++)
-            if (_keys.ItemsOf(i) is [var first, ..]) NextDue = Math.Min(NextDue, DueOf(first));
+        FindNextDue();
         return false;
     }
 
@@ -259,9 +341,10 @@ internal sealed class KeyTable
     {
         var hash = KeyHash.Of(name);
         if (_keys.Find(name, hash) >= 0) throw new FormatException("A key occurs twice in a table.");
-        _keys.Restore(FindOrAdd(name, hash), learnsUntil, items);
+        var key = FindOrAdd(name, hash);
+        _keys.Restore(key, learnsUntil, items);
         OccurrenceCount += items.Length;
-        if (_rule.Kind == RuleKind.Absence && items.Length > 0) NextDue = Math.Min(NextDue, DueOf(items[0]));
+        if (_rule.Kind == RuleKind.Absence) NextDue = Math.Min(NextDue, FirstDueOf(key));
         CountBytes();
     }
 
@@ -269,6 +352,12 @@ internal sealed class KeyTable
     {
         _total.Bytes += Bytes - _counted;
         _counted = Bytes;
+    }
+
+    private void Recount(int key, int before)
+    {
+        OccurrenceCount += _keys.ItemsOf(key).Length - before;
+        CountBytes();
     }
 
     private int FindOrAdd(ReadOnlySpan<byte> name, int hash)
@@ -336,20 +425,13 @@ internal sealed class KeyTable
         if (window.Outdated < quarter)
         {
             if (_rule.Definition.Steps.Count > 0) window.MergeRepeated(_rule, _total.Streams);
-            if (_rule.Kind == RuleKind.Distinct) window.DropRepeated(_rule);
+            if (_rule.Kind is RuleKind.Distinct or RuleKind.FirstSeen) window.DropRepeated(_rule);
         }
 
         var oldest = window.Items.Length - (before - quarter);
         if (oldest <= 0) return;
         window.Drop(oldest, _rule, _pool);
         ForgottenOccurrences += oldest;
-    }
-
-    // Keys are looked through once in a second of event time at most.
-    private long DueOf(in Occurrence waiting)
-    {
-        const long Second = 1_000_000_000;
-        return ((waiting.Time + _rule.WindowNanoseconds) / Second * Second) + Second;
     }
 }
 

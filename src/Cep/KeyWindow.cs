@@ -38,6 +38,12 @@ internal struct KeyWindow
     /// <summary>Gets how many events are older than the window of the newest one.</summary>
     public readonly int Outdated => _recent;
 
+    /// <summary>Gets the sum over the window of the newest event.</summary>
+    public readonly Amount RecentSum => _sum;
+
+    /// <summary>Gets whether the last <see cref="InsertValue"/> found an earlier event with its value.</summary>
+    public bool WasRepeated { get; private set; }
+
     /// <summary>Gets whether it is too early for alarms about new values. The newest event decides.</summary>
     public readonly bool IsLearning => _length > 0 && _items[_length - 1].Time <= LearnsUntil;
 
@@ -113,8 +119,41 @@ internal struct KeyWindow
         return !isKnown && newest > LearnsUntil;
     }
 
-    /// <summary>Adds an event that can raise no alarm by itself.</summary>
-    public void Remember(in Occurrence item, Rule rule, OccurrencePool pool) => Place(item, rule, pool, out _);
+    /// <summary>Adds an event without testing its windows, and returns its index.</summary>
+    public int Remember(in Occurrence item, Rule rule, OccurrencePool pool)
+    {
+        Place(item, rule, pool, out var end);
+        return end - 1;
+    }
+
+    /// <summary>The same for a rule about values. Only the latest event of each value has a count.</summary>
+    public int InsertValue(in Occurrence item, Rule rule, OccurrencePool pool)
+    {
+        var latest = MayContain(item.Value) ? _length - 1 : -1;
+        while (latest >= 0 && _items[latest].Value != item.Value) latest--;
+        WasRepeated = latest >= 0;
+        if (WasRepeated && _items[latest].Time > item.Time) return Remember(item with { Count = 0 }, rule, pool);
+        if (WasRepeated) Set(latest, _items[latest] with { Count = 0 }, rule);
+        return Remember(item with { Count = 1 }, rule, pool);
+    }
+
+    /// <summary>Lets the key learn from a time on, unless it has begun earlier.</summary>
+    public void LearnFrom(long time, Rule rule)
+    {
+        if (LearnsUntil == EventTime.Never || time + rule.LearnNanoseconds < LearnsUntil) LearnsUntil = time + rule.LearnNanoseconds;
+    }
+
+    /// <summary>Marks an event as <see cref="Occurrence.IsOverdue"/>.</summary>
+    public readonly void MarkOverdue(int place) => _items[place] = _items[place] with { Value = _items[place].Value | Occurrence.OverdueBit };
+
+    /// <summary>Removes events by their index.</summary>
+    public void RemoveRange(int start, int count, Rule rule)
+    {
+        _items.AsSpan(start + count, _length - start - count).CopyTo(_items.AsSpan(start));
+        _length -= count;
+        if (rule.Kind == RuleKind.Distinct) CountLatest(_items.AsSpan(0, _length));
+        SumRecent(rule);
+    }
 
     /// <summary>Removes the events up to a time.</summary>
     public void Forget(long time, Rule rule, OccurrencePool pool) => Drop(IndexAfter(time), rule, pool);
@@ -134,7 +173,7 @@ internal struct KeyWindow
         return (isOnly ? rule.WindowNanoseconds : 0) + (isLearning ? rule.WindowNanoseconds : 0);
     }
 
-    /// <summary>Removes the events of each edge up to a time, with their <see cref="ExtraAge"/>.</summary>
+    /// <summary>Removes the events of each edge that arrived up to a time, with their <see cref="ExtraAge"/>.</summary>
     /// <param name="edges">The edges.</param>
     /// <param name="until">The time for each edge.</param>
     /// <param name="counts">A zero for each edge, before and after the call.</param>
@@ -143,12 +182,12 @@ internal struct KeyWindow
     public void Forget(StreamEdges edges, ReadOnlySpan<long> until, Span<int> counts, Rule rule, OccurrencePool pool)
     {
         foreach (ref readonly var item in Items)
-            if (item.Time > until[edges.Of(item)]) counts[edges.Of(item)]++;
+            if (item.Arrival > until[edges.Of(item)]) counts[edges.Of(item)]++;
         var (first, isLearning) = (_length, IsLearning);
         for (var i = _length - 1; i >= 0; i--)
         {
             var edge = edges.Of(_items[i]);
-            if (_items[i].Time - ExtraAge(counts[edge], isLearning, rule) <= until[edge]) continue;
+            if (_items[i].Arrival - ExtraAge(counts[edge], isLearning, rule) <= until[edge]) continue;
             first--;
             (_items[first], _items[i]) = (_items[i], _items[first]); // The first ones are those that go.
         }
@@ -258,14 +297,15 @@ internal struct KeyWindow
         return true;
     }
 
-    private bool MayContain(long value)
+    /// <summary>Returns false if no event has a value. It is much faster than a search.</summary>
+    public bool MayContain(long value)
     {
         if (!_values.IsBuilt && _length >= MinFilteredItems) _values = new(Items, _items.Length);
         return _values.MayContain(value);
     }
 
-    /// <summary>Removes an event, in whose place one comes that is not older.</summary>
-    private void RemoveAt(int place, Rule rule)
+    /// <summary>Removes an event whose value has, or is about to get, one that is not older.</summary>
+    public void RemoveAt(int place, Rule rule)
     {
         if (place >= _recent) _sum -= rule.WeightOf(_items[place]);
         else _recent--;
@@ -276,13 +316,18 @@ internal struct KeyWindow
     /// <summary>Lets the latest event of each value count, after others were removed.</summary>
     private static void CountLatest(Span<Occurrence> items)
     {
-        for (var i = 0; i < items.Length; i++)
-        {
-            if (items[i].Count > 0) continue;
-            var later = i + 1;
-            while (later < items.Length && items[later].Value != items[i].Value) later++;
-            if (later == items.Length) items[i] = items[i] with { Count = 1 };
-        }
+        var first = 0;
+        while (first < items.Length && items[first].Count > 0) first++;
+        if (first == items.Length) return;
+        var seen = new HashSet<long>(ValueComparer.Instance);
+        for (var i = items.Length - 1; i >= first; i--)
+            if (seen.Add(items[i].Value) && items[i].Count == 0) items[i] = items[i] with { Count = 1 };
+    }
+
+    private void Set(int place, in Occurrence item, Rule rule)
+    {
+        if (place >= _recent) _sum += rule.WeightOf(item) - rule.WeightOf(_items[place]);
+        _items[place] = item;
     }
 
     /// <summary>Puts an event at its place, and returns whether it is the last one.</summary>
@@ -377,18 +422,5 @@ internal struct KeyWindow
         foreach (ref readonly var item in _items.AsSpan(_recent, _length - _recent)) _sum += rule.WeightOf(item);
     }
 
-    // Returns the index of the first item later than a time.
-    private readonly int IndexAfter(long time)
-    {
-        var low = 0;
-        var high = _length;
-        while (low < high)
-        {
-            var middle = (low + high) / 2;
-            if (_items[middle].Time <= time) low = middle + 1;
-            else high = middle;
-        }
-
-        return low;
-    }
+    private readonly int IndexAfter(long time) => Items.IndexAfter(time);
 }

@@ -24,7 +24,7 @@ internal sealed class OpenAlarm(
     public const int AlarmsMax = 4;
 
     /// <summary>Most memory in bytes, without the key.</summary>
-    public const int BytesMax = 300 + (EventsMax * 32);
+    public const int BytesMax = 380 + (EventsMax * Occurrence.Bytes);
 
     /// <summary>No time: nothing has changed since the last revision.</summary>
     public const long Never = long.MaxValue;
@@ -45,7 +45,19 @@ internal sealed class OpenAlarm(
     public int Revision { get; set; } = 1;
 
     /// <summary>Gets the time of the first event.</summary>
-    public long First { get; init; }
+    public long First { get; set; }
+
+    /// <summary>Gets the time from which events continue it, with the seq and the index of the last event that raised it.</summary>
+    public Occurrence Trigger { get; set; }
+
+    /// <summary>Gets the alarm of the same key with the next earlier trigger; null if there is none.</summary>
+    public OpenAlarm? Earlier { get; set; }
+
+    /// <summary>Gets whether all its events are from imports.</summary>
+    public bool IsReplayed { get; set; }
+
+    /// <summary>Gets the timing of the next revision.</summary>
+    public AlarmTiming Timing { get; set; }
 
     /// <summary>Gets when it was raised, in agreed time.</summary>
     public long Raised { get; init; }
@@ -90,10 +102,9 @@ internal sealed class OpenAlarm(
     /// <summary>Adds an event.</summary>
     /// <param name="item">The event.</param>
     /// <param name="count">What the rule has measured with it.</param>
-    /// <param name="now">Agreed time.</param>
     /// <param name="origin">Where it came from.</param>
     /// <param name="evidence">The evidence, if it is a counted alarm.</param>
-    public void Add(in Occurrence item, Amount count, long now, in EventOrigin origin, AlarmEvidence? evidence)
+    public void Add(in Occurrence item, Amount count, in EventOrigin origin, AlarmEvidence? evidence)
     {
         if (evidence is not null) (Edges, Channels) = (evidence.Edges.Aggregate(Edges, With), evidence.Channels.Aggregate(Channels, With));
         Edges = With(Edges, origin.Stream.Edge);
@@ -102,7 +113,19 @@ internal sealed class OpenAlarm(
         if (item.Time >= Latest.Time) Latest = item;
         if (Events.Count < (evidence is null ? EventsMax : AlarmsMax)) Events.Add(item);
         else EventsOmitted = int.CreateSaturating((long)EventsOmitted + (evidence?.Events.Length + evidence?.EventsOmitted ?? 1));
-        if (Due != Never) return;
+        IsReplayed &= item.IsReplayed || Table.Edge is not null;
+    }
+
+    /// <summary>Adds the edges and channels of an alarm whose events it counts from now on.</summary>
+    public void TakeOriginsOf(OpenAlarm other)
+    {
+        (Edges, Channels) = (other.Edges.Aggregate(Edges, With), other.Channels.Aggregate(Channels, With));
+        IsReplayed &= other.IsReplayed;
+    }
+
+    /// <summary>Sets when the next revision is due, for its first change at an agreed time.</summary>
+    public void Schedule(long now)
+    {
         var wait = Math.Clamp((now - Raised) / 4, SoonNanoseconds, LateNanoseconds);
         Due = Math.Min(now, EventTime.Max - wait) + wait;
     }

@@ -44,6 +44,8 @@ internal sealed class OpenSpellings
         foreach (var entry in _entries.GetViewBetween(first, last).Take(CandidatesMax))
         {
             var alarm = entry.Alarm!;
+            if (key.SequenceEqual(alarm.Key)) continue;
+            while (alarm.Earlier is { } earlier && !alarm.Takes(item)) alarm = earlier;
             var isClose = Math.Abs(item.Time - alarm.Latest.Time) <= CopyNanoseconds;
             if (spelling.Account.Length == 0 && !isClose && table.Rule.KeyNames.Contains("user.name")) continue;
             var other = new KeySpelling(table.Rule.KeyNames, alarm.Key);

@@ -60,6 +60,9 @@ public sealed class Rule
         KeyBytesMax = parts.Select(part => part.Key.BytesMax).Concat(alarmParts.Select(part => part.KeyBytesMax)).DefaultIfEmpty().Max();
         EventBytes = CountsAlarms ? AlarmEvidence.Bytes : KeyTable.EventBytes;
         ReadsTexts = where.ReadsTexts || parts.Any(part => part.Key.ReadsTexts || part.Value.ReadsTexts);
+        IsOfSingleEvents = kind == RuleKind.Sum && definition is { Sum: "", Threshold: <= 1 };
+        KeepsAllEvents = CountsAlarms || CloseNanoseconds < WindowNanoseconds || definition.Unless is not null
+            || !((kind == RuleKind.Sum && definition.Sum.Length == 0) || test is StepTest);
         Lists = [.. where.Lists.Distinct()];
         Digest = [.. DigestOf(definition)];
     }
@@ -95,6 +98,15 @@ public sealed class Rule
 
     /// <summary>Gets or sets whether root, or no account, is a spelling of every account on its host.</summary>
     internal bool JoinsRoot { get; set; }
+
+    /// <summary>Gets whether each event raises or continues an alarm by itself.</summary>
+    internal bool IsOfSingleEvents { get; }
+
+    /// <summary>
+    /// Gets whether a key also stores the events that continue an alarm. Other rules only count them, because no late event can take
+    /// them out of the alarm.
+    /// </summary>
+    internal bool KeepsAllEvents { get; }
 
     /// <summary>Gets the model of a process; null for other rules.</summary>
     internal ProcessModel? Model { get; init; }

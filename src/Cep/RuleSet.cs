@@ -79,14 +79,15 @@ public sealed class RuleSet
     public ImmutableArray<byte> Digest { get; }
 
     /// <summary>
-    /// Returns the most memory of the engine's state in bytes. Each rule has one table for live events, and one per edge for replayed
-    /// events; all of them together also have a limit.
+    /// Returns the most memory of the engine's state in bytes. Each rule has one table, and below feature level 5 another per edge for
+    /// replayed events; all of them together also have a limit.
     /// </summary>
     public long StateBytesMax(int edges, CorrelationLimits limits)
     {
         var tables = Rules.Where(rule => rule.Model is null).Sum(rule => KeyTable.BytesMax(rule, limits)
             + ((long)(StreamTable.BytesPerEvent + (rule.CountsAlarms ? AlarmEvidence.Bytes : 0)) * limits.Occurrences));
-        return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
+        var copies = limits.CountsByArrival ? 1 + edges : 1;
+        return Math.Min(copies * tables, KeyTable.BytesMaxInAll(Rules.Length * copies, limits))
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
             + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.InstanceBytes : 0)
             + (ProcessDefinition.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))

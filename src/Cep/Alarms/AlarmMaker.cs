@@ -11,7 +11,13 @@ namespace Massif.Cep;
 internal static class AlarmMaker
 {
     /// <summary>Returns the first revision, of the events of a window.</summary>
-    public static Alarm Make(KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, StreamTable streams, int eventsMax)
+    public static Alarm Make(
+        KeyTable table,
+        ReadOnlySpan<byte> key,
+        ReadOnlySpan<Occurrence> window,
+        StreamTable streams,
+        int eventsMax,
+        AlarmTiming timing = default)
     {
         var (events, omitted) = EventsOf(table.Rule, window, streams, eventsMax);
         return new(table.Rule, key)
@@ -21,7 +27,8 @@ internal static class AlarmMaker
             Stream = streams[window[^1].Stream].Stream,
             Edges = NamesOf(window, streams, static origin => origin.Stream.Edge, static evidence => evidence.Edges),
             Channels = NamesOf(window, streams, static origin => origin.Channel, static evidence => evidence.Channels),
-            Replayed = table.Edge is not null,
+            Replayed = table.Edge is not null || AreReplayed(window),
+            Timing = timing,
             First = FirstOf(window, streams),
             Last = window[^1].Time,
             Count = table.Rule.SumOf(window).Count,
@@ -43,7 +50,8 @@ internal static class AlarmMaker
             Stream = streams[alarm.Latest.Stream].Stream,
             Edges = alarm.Edges,
             Channels = alarm.Channels,
-            Replayed = alarm.Table.Edge is not null,
+            Replayed = alarm.IsReplayed,
+            Timing = alarm.Timing,
             First = alarm.First,
             Last = alarm.Latest.Time,
             Count = alarm.Count,
@@ -68,7 +76,15 @@ internal static class AlarmMaker
         return [.. names];
     }
 
-    private static long FirstOf(ReadOnlySpan<Occurrence> window, StreamTable streams)
+    private static bool AreReplayed(ReadOnlySpan<Occurrence> window)
+    {
+        foreach (ref readonly var item in window)
+            if (!item.IsReplayed) return false;
+        return true;
+    }
+
+    /// <summary>Returns the time of the first event of a window, or of the alarms that it counts.</summary>
+    public static long FirstOf(ReadOnlySpan<Occurrence> window, StreamTable streams)
     {
         var first = window[0].Time;
         foreach (ref readonly var item in window) first = Math.Min(first, streams.EvidenceOf(item.Stream)?.First ?? first);

@@ -2,9 +2,9 @@ namespace Massif.Cep;
 
 /// <summary>Limits of the engine's memory. They affect the alarms, so they must be equal at all replicas.</summary>
 /// <remarks>
-/// A table has the state of one rule, either for the live events of all edges or for the replayed events of one edge. At its limit it
-/// removes a quarter: the oldest events of the edges that have the most. It counts what it removed. An alarm is exact unless an event that
-/// is at most w older than its window was removed. <see cref="RuleSet.StateBytesMax"/> returns the memory.
+/// A table has the state of one rule. At its limit it removes a quarter: the events that arrived first, of the edges that have the most.
+/// It counts what it removed. An alarm is exact unless an event that is at most w older than its window was removed.
+/// <see cref="RuleSet.StateBytesMax"/> returns the memory.
 /// </remarks>
 public sealed record CorrelationLimits
 {
@@ -24,7 +24,7 @@ public sealed record CorrelationLimits
 
     /// <summary>
     /// Most events of one key; at the limit the oldest quarter is removed. Default 8,192: the remaining 6,144 are still enough for
-    /// <see cref="RuleDefinition.ThresholdMax"/>, and to insert a late event moves at most 200 kB.
+    /// <see cref="RuleDefinition.ThresholdMax"/>, and to insert a late event moves at most 330 kB.
     /// </summary>
     public int OccurrencesPerKey { get; init; } = 8_192;
 

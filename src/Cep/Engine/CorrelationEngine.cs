@@ -8,12 +8,10 @@ namespace Massif.Cep;
 
 /// <summary>Applies the rules to delivered batches. A pure function: equal calls in equal order give equal alarms, byte for byte.</summary>
 /// <remarks>
-/// The live events of all edges are counted together, so all replicas must process the batches of all edges in the same order.
+/// The events of all edges are counted together, so all replicas must process the batches of all edges in the same order.
 /// For an event at time t, the counts of the key's events with a time in (t - w, t] are added up. When the sum first reaches the
 /// threshold, the engine raises one alarm for this window. All further events of the key belong to it, until none came for the time after
-/// which the rule closes its alarms. The event time is the trusted time of the edge; for an event with the flag <c>replayed</c> it is the
-/// time in the line, unless that is in the future. Replayed events have separate tables for each edge, because replays of different
-/// inputs are not merged by time.
+/// which the rule closes its alarms. <see cref="TimeCounting"/> does that, or below feature level 5 <see cref="ArrivalCounting"/>.
 /// Rules that count alarms get each new alarm once, after all rules have seen the event that raised it and before the next event.
 /// Cost: no allocation per event; a matching event in time order costs one look-up and a constant number of steps. Most events are
 /// excluded by their headers, and only the others are checked. Of a faulty edge, an invalid event does not count, and the valid ones
@@ -30,15 +28,13 @@ public sealed class CorrelationEngine
     /// <summary>What alarms name for a channel that the domain does not have. No channel has this name.</summary>
     public const string OtherChannel = "(other)";
 
-    private const int ContinuedMax = 64; // The count of an alarm up to which its events are reported one by one.
-
     private readonly RuleSet _rules;
     private readonly CorrelationLimits _limits;
     private ImmutableArray<string> _channels = [EventChannel.DefaultName];
     private readonly BatchMatches _found = new();
-    private readonly Queue<NewAlarm> _uncounted = new(); // Empty between events. RuleChains bounds what one alarm can add.
+    private readonly AlarmPublisher _publisher;
+    private readonly ICounting _counting;
     private EventMatcher? _matcher; // Built at its first use, because that indexes all rules.
-    private EngineState _state;
     private long _batches, _events, _matches, _alarms, _unreadable;
 
     /// <summary>Creates an engine without state.</summary>
@@ -46,7 +42,8 @@ public sealed class CorrelationEngine
     {
         _rules = rules;
         _limits = limits ?? new();
-        _state = new(rules, _limits, new());
+        _publisher = new(rules, _limits, new(rules, _limits, new()));
+        _counting = _limits.CountsByArrival ? new ArrivalCounting(_publisher) : new TimeCounting(_publisher);
     }
 
     /// <summary>
@@ -56,7 +53,11 @@ public sealed class CorrelationEngine
     /// The caller sets it from the agreed time before each batch; it is not part of the state. Without it, one edge with a clock that is
     /// a year ahead can prevent all alarms of a key for a year, also for the other edges.
     /// </remarks>
-    public long LatestTime { get; set; } = EventTime.Max;
+    public long LatestTime
+    {
+        get => _publisher.Now;
+        set => _publisher.Now = value;
+    }
 
     /// <summary>
     /// Gets or sets the names of the channels that the domain has; alarms name those of their events. Default: the default channel alone.
@@ -86,32 +87,35 @@ public sealed class CorrelationEngine
     {
         get
         {
-            long keys = _state.Instances.Evicted, events = 0;
-            foreach (var table in _state.Tables)
+            long keys = State.Instances.Evicted, events = 0;
+            foreach (var table in State.Tables)
             {
                 keys += table.ForgottenKeys;
                 events += table.ForgottenOccurrences;
             }
 
-            return new(_batches, _events, _matches, _alarms, _unreadable, keys, events);
+            return new(_batches, _events, _matches, _alarms + _publisher.Raised, _unreadable, keys, events);
         }
     }
 
     /// <summary>Gets the number of events in <see cref="Counters"/>, without visiting the tables.</summary>
     public long Events => _events;
 
+    /// <inheritdoc cref="TimeCounting.TooLate"/>
+    public long TooLateEvents => (_counting as TimeCounting)?.TooLate ?? 0;
+
     /// <summary>Gets whether it has ever processed a batch. Unlike the counters, that is part of the state.</summary>
-    public bool HasBatches => _state.Edges.Count > 0;
+    public bool HasBatches => State.Edges.Count > 0;
 
     /// <summary>Gets the statistics of each process, in the order of the rules.</summary>
     public IReadOnlyList<ProcessStatistics> Processes =>
     [
         .. _rules.Rules.Where(rule => rule.Model is not null).Select(rule => rule.Definition.Id).Select(id =>
-            _state.Instances.Processes.Find(process => process.Rule.Id == id)?.Statistics ?? new(id, 0, 0, 0, 0, 0, 0, 0)),
+            State.Instances.Processes.Find(process => process.Rule.Id == id)?.Statistics ?? new(id, 0, 0, 0, 0, 0, 0, 0)),
     ];
 
     /// <summary>Returns the seq of the last processed batch of a stream; 0 if there was none, or if the stream was forgotten.</summary>
-    public ulong LastSeqOf(in SourceStream stream) => _state.FindEdge(stream.Edge)?.Find(stream)?.LastSeq ?? 0;
+    public ulong LastSeqOf(in SourceStream stream) => State.FindEdge(stream.Edge)?.Find(stream)?.LastSeq ?? 0;
 
     /// <summary>Processes the next delivered batch; the batches of one stream must come in the order of seq.</summary>
     /// <param name="stream">Its stream.</param>
@@ -141,7 +145,7 @@ public sealed class CorrelationEngine
     public BatchOutcome OnBatch(in SourceStream stream, ulong seq, BatchMatches matches, ICorrelationOutput output)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(seq, Occurrence.SeqMax);
-        var edge = _state.EdgeOf(stream.Edge);
+        var edge = State.EdgeOf(stream.Edge);
         var progress = edge.Find(stream) ?? new(stream);
         if (seq <= progress.LastSeq) return BatchOutcome.Repeated;
 
@@ -156,9 +160,9 @@ public sealed class CorrelationEngine
         AdoptRules(output);
         Count(edge, progress, matches, output);
         var replayed = EventTime.Never;
-        foreach (var time in matches.Replayed)
+        foreach (var time in _limits.CountsByArrival ? matches.Replayed : [])
             if (EdgeState.IsPast(time, LatestTime)) replayed = Math.Max(replayed, time);
-        if (replayed != EventTime.Never) _state.Instances.OnReplayedTime(edge.Edge, replayed);
+        if (replayed != EventTime.Never) State.Instances.OnReplayedTime(edge.Edge, replayed);
         FlushFindings(output);
         if (replayed != EventTime.Never) RaiseAbsent(edge.Replayed, replayed, output);
         _batches++;
@@ -171,10 +175,10 @@ public sealed class CorrelationEngine
     {
         get
         {
-            var next = Math.Min(_state.Open.FirstDue?.Due ?? KeyTable.Never, _state.Instances.Deadline);
+            var next = Math.Min(State.Open.FirstDue?.Due ?? KeyTable.Never, State.Instances.Deadline);
             if (_rules.HaveAbsence)
             {
-                foreach (var table in _state.Live)
+                foreach (var table in State.Live)
                     if (table is not null && table.NextDue != KeyTable.Never) next = Math.Min(next, table.NextDue + AnswerDelayNanoseconds);
             }
 
@@ -186,28 +190,28 @@ public sealed class CorrelationEngine
     public void OnTime(ICorrelationOutput output)
     {
         AdoptRules(output);
-        _state.Instances.OnTime(LatestTime);
+        State.Instances.OnTime(LatestTime);
         FlushFindings(output);
-        if (_rules.HaveAbsence) RaiseAbsent(_state.Live, LatestTime - AnswerDelayNanoseconds, output);
-        while (_state.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) Tell(alarm, output);
+        if (_rules.HaveAbsence) RaiseAbsent(State.Live, LatestTime - AnswerDelayNanoseconds, output);
+        while (State.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) _publisher.Tell(alarm, output);
     }
 
-    /// <summary>Gives a new alarm of a scheduled search to the rules that count it. It counts at the time of its run.</summary>
+    /// <summary>Gives a new alarm of a scheduled search to the rules that count it. Below level 5, it counts at the time of its run.</summary>
     public void CountScheduled(Alarm alarm, long time, ICorrelationOutput output)
     {
         if (output.IsSuppressed(alarm) || !_rules.Counting.Contains(alarm.RuleId)) return;
-        _ = _state.EdgeOf(alarm.Stream.Edge); // A snapshot refers to the edge of each counted alarm, even to the empty one.
+        _ = State.EdgeOf(alarm.Stream.Edge); // A snapshot refers to the edge of each counted alarm, even to the empty one.
         var newest = alarm.Events.LastOrDefault();
-        if (alarm.Replayed) time = alarm.Last; // The tables of replayed events follow their own times.
+        if (alarm.Replayed || !_limits.CountsByArrival) time = alarm.Last;
         var last = new Occurrence(Math.Min(time, LatestTime), stream: 0, newest.Seq, newest.Index, count: 1, value: 0);
-        _uncounted.Enqueue(new(alarm, last, new(alarm.Stream, alarm.Channels[0])));
+        _publisher.Uncounted.Enqueue(new(alarm, last, new(alarm.Stream, alarm.Channels[0])));
         CountAlarms(output);
     }
 
     /// <summary>Adapts restored cases to changed rules, which can withdraw predictions. The next batch or time does it too.</summary>
     public void AdoptRules(ICorrelationOutput output)
     {
-        _state.Instances.AdoptRules();
+        State.Instances.AdoptRules();
         FlushFindings(output);
     }
 
@@ -215,17 +219,18 @@ public sealed class CorrelationEngine
     public void ForgetFuture(ICorrelationOutput output)
     {
         Finish(output);
-        foreach (var open in _state.Open.All.Where(one => one.Table.Edge is null && one.Latest.Time > LatestTime).ToList())
-            End(open, output);
-        foreach (var table in _state.Live) table?.ForgetAfter(LatestTime);
-        _state.Instances.ForgetAfter(LatestTime);
+        foreach (var open in State.Open.All.Where(one => one.Table.Edge is null && one.Latest.Time > LatestTime).ToList())
+            _publisher.End(open, output);
+        foreach (var table in State.Live) table?.ForgetAfter(LatestTime);
+        State.Instances.ForgetAfter(LatestTime);
         FlushFindings(output);
     }
 
     /// <summary>Frees the windows and open alarms that no live event after a time can join. Baselines and cases stay.</summary>
     /// <param name="until">The time.</param>
     /// <param name="withReplayed">Whether those of replayed events go too, whose times say nothing about what may follow.</param>
-    public void Expire(long until, bool withReplayed) => _state = StateExpiry.Run(_state, _rules, _limits, until, withReplayed);
+    public void Expire(long until, bool withReplayed) =>
+        _publisher.State = StateExpiry.Run(State, _rules, _limits, until, withReplayed);
 
     /// <summary>Forgets erased events. Returns the alarms that had some for their next revision.</summary>
     /// <param name="isErased">Returns whether an event is erased.</param>
@@ -234,26 +239,26 @@ public sealed class CorrelationEngine
     public IReadOnlyList<AlarmId> Erase(Func<EventId, bool> isErased, IReadOnlySet<AlarmId> unkeyed, ICorrelationOutput output)
     {
         AdoptRules(output);
-        return new StateEraser(_state, isErased).Run(unkeyed);
+        return new StateEraser(State, isErased).Run(unkeyed);
     }
 
     /// <summary>Gets how many keys were removed because there was no room. Attacks may be missed then.</summary>
-    public long ForgottenKeys => _state.ForgottenKeys;
+    public long ForgottenKeys => State.ForgottenKeys;
 
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
-    public int ChangedAlarms => _state.Open.Changed;
+    public int ChangedAlarms => State.Open.Changed;
 
     /// <summary>Makes the revisions of all changes without waiting. Unless events can follow, those that cases hold count too.</summary>
     public void Finish(ICorrelationOutput output, bool eventsCanFollow = false)
     {
         AdoptRules(output);
-        if (!eventsCanFollow) _state.Instances.Finish();
+        if (!eventsCanFollow) State.Instances.Finish();
         FlushFindings(output);
-        while (_state.Open.FirstDue is { } alarm) Tell(alarm, output);
+        while (State.Open.FirstDue is { } alarm) _publisher.Tell(alarm, output);
     }
 
     /// <summary>Writes the whole state. Equal calls in equal order give equal bytes, also if the engine was restored.</summary>
-    public void Snapshot(IBufferWriter<byte> destination) => EngineSnapshot.Write(destination, _rules, _state);
+    public void Snapshot(IBufferWriter<byte> destination) => EngineSnapshot.Write(destination, _rules, State);
 
     /// <summary>Replaces the state with one written by <see cref="Snapshot"/>.</summary>
     /// <remarks>The state of a rule that was removed or changed is ignored; its tables start empty.</remarks>
@@ -262,7 +267,7 @@ public sealed class CorrelationEngine
     /// <param name="kept">The edits after which it does.</param>
     /// <exception cref="FormatException">The bytes are not a snapshot of this version; the state is unchanged.</exception>
     public void Restore(ReadOnlySpan<byte> snapshot, RuleSet? previous = null, KeptEdits kept = KeptEdits.Titles) =>
-        _state = EngineSnapshot.Read(snapshot, _rules, _limits, previous, kept);
+        _publisher.State = EngineSnapshot.Read(snapshot, _rules, _limits, previous, kept);
 
     /// <summary>Returns SHA-256 over the output of <see cref="Snapshot"/>.</summary>
     public byte[] StateDigest()
@@ -272,14 +277,16 @@ public sealed class CorrelationEngine
         return SHA256.HashData(bytes.WrittenSpan);
     }
 
+    private EngineState State => _publisher.State;
+
     private void Count(EdgeState edge, StreamProgress stream, BatchMatches matches, ICorrelationOutput output)
     {
-        _ = _state.Prefetch(matches.Items, edge);
+        _ = State.Prefetch(matches.Items, edge);
         var (taken, prefetched) = (0, 0);
         var (channel, origin, index) = (int.MinValue, 0, 0);
         foreach (ref readonly var match in matches.Items)
         {
-            if (_uncounted.Count > 0 && match.Index != index) CountAlarms(output);
+            if (_publisher.Uncounted.Count > 0 && match.Index != index) CountAlarms(output);
             index = match.Index;
             _matches++;
             taken++;
@@ -289,24 +296,24 @@ public sealed class CorrelationEngine
             if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
             {
                 if (taken >= prefetched)
-                    (_, prefetched) = (_state.Instances.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
+                    (_, prefetched) = (State.Instances.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
                 Follow(stream, match, matches.KeyOf(match), time, output);
                 continue;
             }
 
-            var table = _state.TableOf(match.Rule, match.IsReplayed ? edge : null);
+            var table = State.TableOf(match.Rule, match.IsReplayed && _limits.CountsByArrival ? edge : null);
             if (match.Channel != channel)
-                (channel, origin) = (match.Channel, _state.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
+                (channel, origin) = (match.Channel, State.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
             var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
-            Take(table, matches.KeyOf(match), match.KeyHash, item, output);
+            Take(table, matches.KeyOf(match), match.KeyHash, Stamp(item, match.Arrival, match.IsReplayed), output);
         }
     }
 
     private void Follow(StreamProgress stream, in RuleMatch match, ReadOnlySpan<byte> key, long time, ICorrelationOutput output)
     {
-        var origin = _state.Instances.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
+        var origin = State.Instances.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
         var item = new InstanceEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
-        _state.Instances.Take(match, key, item);
+        State.Instances.Take(match, key, item);
         PublishFindings(output);
     }
 
@@ -319,58 +326,50 @@ public sealed class CorrelationEngine
     /// <summary>Publishes what processes have found. Other rules do not count predictions, because those can be withdrawn.</summary>
     private void PublishFindings(ICorrelationOutput output)
     {
-        while (_state.Instances.Raised.TryDequeue(out var found))
+        while (State.Instances.Raised.TryDequeue(out var found))
         {
             output.OnAlarm(found);
             if (found.Revision == 1) _alarms++;
             if (found.Process!.IsPrediction || !_rules.Counting.Contains(found.RuleId) || output.IsSuppressed(found)) continue;
             var last = new Occurrence(found.Last, stream: 0, found.Events[^1].Seq, found.Events[^1].Index, count: 1, value: 0);
-            _uncounted.Enqueue(new(found, last, new(found.Stream, found.Channels[0])));
+            _publisher.Uncounted.Enqueue(new(found, last, new(found.Stream, found.Channels[0])));
         }
     }
 
     /// <summary>Gives the new alarms to the rules that count them, and then the alarms that those raise.</summary>
     private void CountAlarms(ICorrelationOutput output)
     {
-        if (_uncounted.Count == 0) return;
+        if (_publisher.Uncounted.Count == 0) return;
         Span<byte> key = stackalloc byte[KeyReader.BytesMax];
-        while (_uncounted.TryDequeue(out var next))
+        while (_publisher.Uncounted.TryDequeue(out var next))
         {
-            var (alarm, last, number) = (next.Alarm, next.Last, -1);
-            var replaying = alarm.Replayed ? _state.EdgeOf(alarm.Stream.Edge) : null;
+            var (alarm, number) = (next.Alarm, -1);
+            var replaying = alarm.Replayed && _limits.CountsByArrival ? State.EdgeOf(alarm.Stream.Edge) : null;
             foreach (var (rule, part) in _rules.Counting[alarm.RuleId])
             {
                 if (part.Value(alarm) is not { } value || part.ReadKey(alarm, key) is not (>= 0 and var length)) continue;
                 if (output.IsDisabled(_rules.Rules[rule].Definition.Id) && _rules.Rules[rule].UnlessOf(value) == 0) continue;
-                if (number < 0) number = _state.NumberOf(next.Origin, AlarmEvidence.Of(alarm));
-                var item = new Occurrence(last.Time, number, last.Seq, last.Index, count: 1, value);
-                Take(_state.TableOf(rule, replaying), key[..length], KeyHash.Of(key[..length]), item, output);
+                Occurrence? item = null;
+                if (next.Last is { } last)
+                {
+                    if (number < 0) number = State.NumberOf(next.Origin, AlarmEvidence.Of(alarm));
+                    var arrival = LatestTime < EventTime.Max ? LatestTime : last.Time;
+                    item = Stamp(new(last.Time, number, last.Seq, last.Index, count: 1, value), arrival, alarm.Replayed);
+                }
+
+                var table = State.TableOf(rule, replaying);
+                if (next.Replaces is { } counted && _counting is TimeCounting byTime)
+                    byTime.Replace(table, key[..length], counted with { Value = value }, item, output);
+                else if (item is { } added)
+                    Take(table, key[..length], KeyHash.Of(key[..length]), added, output);
             }
         }
     }
 
     private void Take(KeyTable table, ReadOnlySpan<byte> name, int hash, in Occurrence item, ICorrelationOutput output)
     {
-        if (table.Rule.Kind == RuleKind.Absence) Wait(table, name, hash, item);
-        else if (FindOpen(table, name, item, output) is { } open) Continue(open, hash, item, output);
-        else if (table.Add(name, hash, item, out var key, out var window)) RaiseOrJoin(table, key, window, item, output);
-        _state.KeepWithinLimit();
-    }
-
-    // An exception for one spelling of a key must not hide another.
-    private void RaiseOrJoin(KeyTable table, int key, ReadOnlySpan<Occurrence> window, in Occurrence item, ICorrelationOutput output)
-    {
-        var other = _state.Open.FindSpelling(table, table.NameOf(key), item);
-        if (other is null || output.IsSuppressed(AlarmMaker.Make(table, other.Key, window, _state.Streams, eventsMax: 1)))
-            Raise(table, key, window, output);
-        else
-            _state.Open.Join(other, key, window, item, LatestTime, _state.Streams);
-    }
-
-    private static void Wait(KeyTable table, ReadOnlySpan<byte> name, int hash, in Occurrence item)
-    {
-        if (item.IsOfStep(RuleCompiler.AnswerStep)) table.Answer(name, hash, item.Time);
-        else table.AddWaiting(name, hash, item);
+        _counting.Take(table, name, hash, item, output);
+        State.KeepWithinLimit();
     }
 
     private void RaiseAbsent(KeyTable?[] tables, long now, ICorrelationOutput output)
@@ -379,116 +378,12 @@ public sealed class CorrelationEngine
         foreach (var rule in _rules.ChainOrder)
         {
             if (tables[rule] is not { } table || table.NextDue > now) continue;
-            for (var key = 0; table.FindOverdue(now, ref key, out var window);)
-            {
-                if (FindOpen(table, table.NameOf(key), window[0], output) is not { } open)
-                {
-                    Raise(table, key, window, output);
-                    continue;
-                }
-
-                foreach (ref readonly var item in window) Add(open, item, new(open.Count + 1), output);
-                table.Clear(key, window[^1].Time);
-            }
-
+            _counting.RaiseAbsent(table, now, output);
             CountAlarms(output);
         }
     }
 
-    /// <summary>Returns the alarm to which an event of this key belongs. One that was over before ends.</summary>
-    private OpenAlarm? FindOpen(KeyTable table, ReadOnlySpan<byte> name, in Occurrence item, ICorrelationOutput output)
-    {
-        if (_state.Open.Find(table, name) is not { } open) return null;
-        if (!open.IsOverAt(item)) return open;
-        End(open, output);
-        return null;
-    }
-
-    private void Continue(OpenAlarm open, int hash, in Occurrence item, ICorrelationOutput output)
-    {
-        var rule = open.Table.Rule;
-        if (!open.Takes(item))
-        {
-            // It is older than the attack, so it can only belong to another one, which is over.
-            if (open.Table.Add(open.Key, hash, item, out var key, out var older)) RaiseEarlier(open.Table, key, older, output);
-            return;
-        }
-
-        var count = open.Total + rule.WeightOf(item);
-        if (rule.Kind is RuleKind.Distinct or RuleKind.FirstSeen)
-        {
-            var isReached = open.Table.Add(open.Key, hash, item, out _, out var window);
-            if (rule.Kind == RuleKind.Distinct) count = new(Math.Max(open.Count, rule.SumOf(window).Whole));
-            else if (!isReached) return; // The value is known.
-        }
-
-        Add(open, item, count, output);
-        if (open.Count <= ContinuedMax && !rule.CountsAlarms) output.OnContinued(open.Id, item.Index);
-        if (open.HasDoubled) Tell(open, output);
-    }
-
-    private void Raise(KeyTable table, int key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
-    {
-        if (_state.Open.IsFull)
-            foreach (var oldest in _state.Open.FirstToGo()) End(oldest, output);
-        var alarm = AlarmMaker.Make(table, table.NameOf(key), window, _state.Streams, _limits.EventsPerAlarm);
-        var open = new OpenAlarm(table, table.NameOf(key).ToArray(), alarm.Id, alarm.Edges, alarm.Channels)
-        {
-            Raised = LatestTime,
-            First = alarm.First,
-            Latest = window[^1],
-            Total = table.Rule.SumOf(window),
-            CountTold = alarm.Count,
-        };
-        _state.Open.Add(open);
-        Publish(alarm, table.Rule, window, output);
-        if (table.Rule.Kind is RuleKind.Sum or RuleKind.Test)
-        {
-            foreach (ref readonly var item in table.After(key, window))
-                Add(open, item, open.Total + table.Rule.WeightOf(item), output);
-        }
-
-        table.Clear(key, window[^1].Time);
-    }
-
-    private void Add(OpenAlarm alarm, in Occurrence item, Amount count, ICorrelationOutput output)
-    {
-        if (alarm.Events.Count == OpenAlarm.EventsMax)
-            UnlistedReport.Send(alarm.Id, alarm.Table.Rule, [item], _state.Streams, output);
-        _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams);
-    }
-
-    private void RaiseEarlier(KeyTable table, int key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
-    {
-        Publish(AlarmMaker.Make(table, table.NameOf(key), window, _state.Streams, _limits.EventsPerAlarm), table.Rule, window, output);
-        table.Clear(key, window[^1].Time);
-    }
-
-    private void Publish(Alarm alarm, Rule rule, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
-    {
-        UnlistedReport.Send(alarm.Id, rule, window[Math.Min(window.Length, _limits.EventsPerAlarm)..], _state.Streams, output);
-        output.OnAlarm(alarm);
-        _alarms++;
-        if (!_rules.Counting.Contains(alarm.RuleId) || output.IsSuppressed(alarm)) return;
-        var time = rule.Kind == RuleKind.Absence ? window[0].Time + rule.WindowNanoseconds : alarm.Last;
-        _uncounted.Enqueue(new(alarm, window[^1] with { Time = time }, _state.Streams[window[^1].Stream]));
-    }
-
-    private void Tell(OpenAlarm alarm, ICorrelationOutput output)
-    {
-        output.OnAlarm(AlarmMaker.Revise(alarm, _state.Streams));
-        _state.Open.Told(alarm);
-    }
-
-    private void End(OpenAlarm alarm, ICorrelationOutput output)
-    {
-        if (alarm.Due != OpenAlarm.Never) Tell(alarm, output);
-        _state.Open.Remove(alarm);
-    }
-
-    /// <summary>An alarm that other rules have yet to count.</summary>
-    /// <param name="Alarm">Its first revision.</param>
-    /// <param name="Last">Its last event, with the time at which the alarm counts.</param>
-    /// <param name="Origin">The origin of that event, whose number may be reused in the meantime.</param>
-    private readonly record struct NewAlarm(Alarm Alarm, Occurrence Last, EventOrigin Origin);
+    /// <summary>Returns an event with the facts that only feature level 5 keeps.</summary>
+    private Occurrence Stamp(in Occurrence item, long arrival, bool isReplayed) =>
+        _limits.CountsByArrival ? item : item.ArrivedAt(Math.Min(arrival, LatestTime)) with { IsReplayed = isReplayed };
 }

@@ -23,26 +23,29 @@ namespace Massif.Cep;
 /// key has thousands of events, and replicas write this state every few hundred batches. Version 9 is written only if
 /// a rule counts alarms; each counted alarm is then listed as a stream, with its <see cref="AlarmEvidence"/>.
 /// Version 10 is written only if a process has had an event: version 8 or 9 with its version byte, then <see cref="ProcessSnapshot"/>.
+/// From feature level 5 on, the byte 11 precedes those versions. An event then also has 2 * delay + isReplayed, and an alarm ends with
+/// isReplayed:u8 late:i64 withdrawal:u8 trigger:i64 seq:u64 index:i32. Such an engine merges the replay tables of an earlier state.
 /// Only typed rules have fractions: a value is a packed <see cref="Amount"/>, and a negated revision announces fraction:i64 after count.
 /// </remarks>
 internal static class EngineSnapshot
 {
-    private const byte Version = 8, WithEvidence = 9, WithProcesses = 10;
+    private const byte Version = 8, WithEvidence = 9, WithProcesses = 10, ByTime = 11;
     internal const int LiveEvents = -1;
-    private const int ItemBytesMax = 6 * BinaryForm.VariableBytesMax;
+    private const int ItemBytesMax = 7 * BinaryForm.VariableBytesMax;
 
     private static ReadOnlySpan<byte> Magic => "MCEP"u8;
 
     public static void Write(IBufferWriter<byte> destination, RuleSet rules, EngineState state)
     {
         destination.Write(Magic);
+        if (state.IsByTime) destination.WriteByte(ByTime);
         if (state.Instances.Processes.Count > 0) destination.WriteByte(WithProcesses);
         destination.WriteByte(rules.HaveChains ? WithEvidence : Version);
         var edges = state.Edges.OrderBy(edge => edge.Edge, StringComparer.Ordinal).ToArray();
         destination.WriteInt32(edges.Length);
         foreach (var edge in edges) WriteEdge(destination, edge);
 
-        var places = WriteStreams(destination, state, edges, rules.HaveChains);
+        var places = new ItemForm(WriteStreams(destination, state, edges, rules.HaveChains), state.IsByTime);
         destination.WriteInt32(state.Tables.Count());
         WriteTables(destination, rules, LiveEvents, state.Live, places);
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
@@ -54,12 +57,14 @@ internal static class EngineSnapshot
         ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous, KeptEdits kept)
     {
         if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a correlation snapshot.");
+        var isByTime = snapshot.Length > 5 && snapshot[4] == ByTime;
+        if (isByTime) snapshot = snapshot[1..];
         var hasProcesses = snapshot.Length > 5 && snapshot[4] == WithProcesses;
         if (hasProcesses) snapshot = snapshot[1..];
         if (snapshot[4] is not (Version or WithEvidence))
         {
             throw new FormatException(
-                $"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version} to {WithProcesses}.");
+                $"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version} to {ByTime}.");
         }
 
         var reader = new BinaryFormReader(snapshot[5..]);
@@ -86,10 +91,12 @@ internal static class EngineSnapshot
             var heir = edited.Find(reader.ReadBytes());
             var edge = reader.ReadInt32();
             var replaying = edge == LiveEvents ? null : edges[ReadPlace(edge, edges.Length)];
-            ReadKeys(ref reader, heir is null ? null : state.TableOf(heir.Rule, replaying), streams.Length, heir?.LearnsLonger ?? 0);
+            var table = heir is null ? null : state.TableOf(heir.Rule, state.IsByTime ? null : replaying);
+            var source = new ItemSource(streams.Length, isByTime, IsImport: state.IsByTime && replaying is not null);
+            ReadKeys(ref reader, table, source, heir?.LearnsLonger ?? 0);
         }
 
-        OpenAlarmsForm.Read(ref reader, edited, state, edges, streams.Length);
+        OpenAlarmsForm.Read(ref reader, edited, state, edges, new(streams.Length, isByTime, IsImport: false));
         if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Instances.Processes);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");
@@ -157,7 +164,7 @@ internal static class EngineSnapshot
         return places;
     }
 
-    private static void WriteTables(IBufferWriter<byte> destination, RuleSet rules, int edge, KeyTable?[] tables, int[] places)
+    private static void WriteTables(IBufferWriter<byte> destination, RuleSet rules, int edge, KeyTable?[] tables, ItemForm places)
     {
         for (var rule = 0; rule < tables.Length; rule++)
         {
@@ -168,7 +175,7 @@ internal static class EngineSnapshot
         }
     }
 
-    private static void WriteKeys(IBufferWriter<byte> destination, KeyTable table, int[] places)
+    private static void WriteKeys(IBufferWriter<byte> destination, KeyTable table, ItemForm places)
     {
         var writer = new SpanWriter(destination);
         writer.WriteInt32(table.KeyCount);
@@ -183,14 +190,14 @@ internal static class EngineSnapshot
     }
 
     /// <summary>Writes the number of events, and each as its difference from the one before.</summary>
-    internal static void WriteItems(IBufferWriter<byte> destination, ReadOnlySpan<Occurrence> items, int[] places)
+    internal static void WriteItems(IBufferWriter<byte> destination, ReadOnlySpan<Occurrence> items, ItemForm places)
     {
         var writer = new SpanWriter(destination);
         WriteItems(ref writer, items, places);
         writer.Flush();
     }
 
-    private static void WriteItems(ref SpanWriter writer, ReadOnlySpan<Occurrence> items, int[] places)
+    private static void WriteItems(ref SpanWriter writer, ReadOnlySpan<Occurrence> items, ItemForm places)
     {
         writer.WriteInt32(items.Length);
         var (time, seq) = (0L, 0L);
@@ -198,17 +205,18 @@ internal static class EngineSnapshot
         {
             var bytes = writer.GetSpan(ItemBytesMax);
             var length = BinaryForm.WriteDifference(bytes, item.Time, time);
-            length += BinaryForm.WriteVariable(bytes[length..], (uint)places[item.Stream]);
+            length += BinaryForm.WriteVariable(bytes[length..], (uint)places.Streams[item.Stream]);
             length += BinaryForm.WriteDifference(bytes[length..], (long)item.Seq, seq);
             length += BinaryForm.WriteVariable(bytes[length..], (uint)item.Index);
             length += BinaryForm.WriteVariable(bytes[length..], item.Count);
             length += BinaryForm.WriteDifference(bytes[length..], item.Value, item.Count);
+            if (places.IsByTime) length += BinaryForm.WriteVariable(bytes[length..], ((ulong)item.Delay << 1) | (item.IsReplayed ? 1U : 0));
             writer.Advance(length);
             (time, seq) = (item.Time, (long)item.Seq);
         }
     }
 
-    private static void ReadKeys(ref BinaryFormReader reader, KeyTable? table, int streams, long learnsLonger)
+    private static void ReadKeys(ref BinaryFormReader reader, KeyTable? table, ItemSource source, long learnsLonger)
     {
         var items = new List<Occurrence>();
         for (var keys = reader.ReadCount(itemBytes: 16); keys > 0; keys--)
@@ -216,13 +224,14 @@ internal static class EngineSnapshot
             var name = reader.ReadBytes();
             var learnsUntil = reader.ReadInt64();
             if (learnsUntil != EventTime.Never) learnsUntil += learnsLonger;
-            ReadItems(ref reader, items, streams);
+            ReadItems(ref reader, items, source);
+            if (source.IsImport && table?.Find(name, KeyHash.Of(name)) >= 0) continue; // Live events take precedence.
             table?.Restore(name, learnsUntil, CollectionsMarshal.AsSpan(items));
         }
     }
 
     /// <summary>Reads the events of a key or an alarm into an emptied list.</summary>
-    internal static void ReadItems(ref BinaryFormReader reader, List<Occurrence> items, int streams)
+    internal static void ReadItems(ref BinaryFormReader reader, List<Occurrence> items, ItemSource source)
     {
         items.Clear();
         var item = default(Occurrence);
@@ -230,13 +239,14 @@ internal static class EngineSnapshot
         {
             item = new(
                 reader.ReadDifference(item.Time),
-                ReadPlace((long)reader.ReadVariable(), streams),
+                ReadPlace((long)reader.ReadVariable(), source.Streams),
                 (ulong)reader.ReadDifference((long)item.Seq),
                 (int)reader.ReadVariable(),
                 (uint)reader.ReadVariable(),
                 value: 0);
             item = item with { Value = reader.ReadDifference(item.Count) };
-            items.Add(item);
+            var timing = source.IsByTime ? reader.ReadVariable() : 0;
+            items.Add(item with { Delay = (long)(timing >> 1), IsReplayed = source.IsImport || (timing & 1) != 0 });
         }
     }
 
@@ -244,3 +254,14 @@ internal static class EngineSnapshot
     internal static int ReadPlace(long place, int count) =>
         place >= 0 && place < count ? (int)place : throw new FormatException("The snapshot refers to an unknown edge or stream.");
 }
+
+/// <summary>How a snapshot writes events.</summary>
+/// <param name="Streams">The index of each stream in the snapshot, by its number.</param>
+/// <param name="IsByTime">Whether it has the form of feature level 5.</param>
+internal readonly record struct ItemForm(int[] Streams, bool IsByTime);
+
+/// <summary>How a snapshot has stored events.</summary>
+/// <param name="Streams">The number of its streams.</param>
+/// <param name="IsByTime">Whether it has the form of feature level 5.</param>
+/// <param name="IsImport">Whether they are from a replay table that is being merged.</param>
+internal readonly record struct ItemSource(int Streams, bool IsByTime, bool IsImport);

@@ -8,7 +8,7 @@ internal static class OpenAlarmsForm
 {
     private const int ItemBytes = 32 + 4 + 4 + AlarmId.Length + 4 + 8 + 8 + 8 + 8 + 8 + 4 + 4 + 4 + 4;
 
-    public static void Write(IBufferWriter<byte> destination, OpenAlarms alarms, EdgeState[] edges, int[] places)
+    public static void Write(IBufferWriter<byte> destination, OpenAlarms alarms, EdgeState[] edges, ItemForm places)
     {
         var all = alarms.All.ToArray();
         destination.WriteInt32(all.Length);
@@ -32,10 +32,16 @@ internal static class OpenAlarmsForm
             destination.WriteInt64(alarm.Due);
             destination.WriteInt32(alarm.EventsOmitted);
             EngineSnapshot.WriteItems(destination, [alarm.Latest, .. alarm.Events], places);
+            if (!places.IsByTime) continue;
+            destination.WriteFlag(alarm.IsReplayed);
+            alarm.Timing.Write(destination);
+            destination.WriteInt64(alarm.Trigger.Time);
+            destination.WriteUInt64(alarm.Trigger.Seq);
+            destination.WriteInt32(alarm.Trigger.Index);
         }
     }
 
-    public static void Read(ref BinaryFormReader reader, EditedRules edited, EngineState state, EdgeState[] edges, int streams)
+    public static void Read(ref BinaryFormReader reader, EditedRules edited, EngineState state, EdgeState[] edges, ItemSource source)
     {
         var items = new List<Occurrence>();
         for (var left = reader.ReadCount(ItemBytes); left > 0; left--)
@@ -48,13 +54,23 @@ internal static class OpenAlarmsForm
             var (edgesOfAlarm, channels) = (reader.ReadTexts(), reader.ReadTexts());
             var (total, told) = (new Amount(reader.ReadInt64(), revision < 0 ? reader.ReadInt64() : 0), reader.ReadInt64());
             var (due, omitted) = (reader.ReadInt64(), reader.ReadInt32());
-            EngineSnapshot.ReadItems(ref reader, items, streams);
+            EngineSnapshot.ReadItems(ref reader, items, source);
             if (items.Count == 0) throw new FormatException("An open alarm has no event.");
+            var isReplayed = source.IsByTime ? reader.ReadFlag() : replaying is not null;
+            var timing = source.IsByTime ? AlarmTiming.Read(ref reader) : default;
+            var trigger = source.IsByTime
+                ? new Occurrence(reader.ReadInt64(), stream: 0, reader.ReadUInt64(), reader.ReadInt32(), count: 1, value: 0)
+                : new(first, stream: 0, items[0].Seq, items[0].Index, count: 1, value: 0);
             if (heir is not { KeepsAlarms: true }) continue; // The rule was changed or removed.
-            var alarm = new OpenAlarm(state.TableOf(heir.Rule, replaying), key, id, edgesOfAlarm, channels)
+            var table = state.TableOf(heir.Rule, state.IsByTime ? null : replaying);
+            if (!state.IsByTime && state.Open.Find(table, key) is not null) throw new FormatException("A key has two open alarms.");
+            var alarm = new OpenAlarm(table, key, id, edgesOfAlarm, channels)
             {
                 Revision = revision < 0 ? -revision : revision,
                 First = first,
+                Trigger = trigger,
+                IsReplayed = isReplayed,
+                Timing = timing,
                 Raised = raised,
                 Latest = items[0],
                 Total = total,

@@ -8,6 +8,7 @@ internal static class StateExpiry
     /// <summary>Returns the state after <see cref="CorrelationEngine.Expire"/>. The given one must not be used any more.</summary>
     public static EngineState Run(EngineState state, RuleSet rules, CorrelationLimits limits, long until, bool withReplayed)
     {
+        if (!limits.CountsByArrival) until -= CorrelationLimits.LatenessMax;
         if (!Remove(state, until, withReplayed)) return state;
 
         // A restored state has the right totals, no spare capacity, and no streams that nothing refers to.
@@ -37,7 +38,7 @@ internal static class StateExpiry
         return hasRemoved;
 
         bool IsOver(OpenAlarm alarm) =>
-            alarm.Table.Edge is null ? alarm.Latest.Time + alarm.Table.Rule.CloseNanoseconds < until : withReplayed;
+            alarm.Table.Edge is null ? alarm.Latest.Arrival + alarm.Table.Rule.CloseNanoseconds < until : withReplayed;
     }
 
     private static bool IsOutdated(KeyTable table, long until)
@@ -45,9 +46,9 @@ internal static class StateExpiry
         if (table.Rule.Kind == RuleKind.FirstSeen) return false; // A key without history would learn again, and raise no alarm.
         for (var key = 0; key < table.KeyCount; key++)
         {
-            if (table.ItemsOf(key) is not [.., var last]) continue;
-            if (table.Rule.Kind == RuleKind.Absence) return false; // Its alarm is still to come.
-            if (table.Edge is null && last.Time + table.Rule.WindowNanoseconds >= until) return false;
+            if (table.Rule.Kind == RuleKind.Absence && table.FirstDueOf(key) != KeyTable.Never) return false; // Its alarm is still to come.
+            foreach (ref readonly var item in table.ItemsOf(key))
+                if (table.Edge is null && item.Arrival + table.Rule.WindowNanoseconds >= until) return false;
         }
 
         return true;

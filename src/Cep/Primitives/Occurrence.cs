@@ -2,13 +2,20 @@ using Massif.Events;
 
 namespace Massif.Cep;
 
-/// <summary>The data of one event in a window, 32 bytes.</summary>
+/// <summary>The data of one event in a window.</summary>
 internal readonly record struct Occurrence
 {
     /// <summary>Largest seq: a stream counts its batches from 1, and reaches this after 8,900 years at a thousand a second.</summary>
     public const ulong SeqMax = (1UL << (64 - IndexBits)) - 1;
 
-    private const int IndexBits = 16; // A batch has at most 2,048 events.
+    /// <summary>Its size in bytes.</summary>
+    public const int Bytes = 40;
+
+    /// <summary>The bit of <see cref="Value"/> for an event that has had no answer in its window.</summary>
+    public const long OverdueBit = 1L << 2;
+
+    private const int IndexBits = 16; // A batch has at most 2,048 events, so the highest bit is free for IsReplayed.
+    private const int ReplayedBit = 1 << (IndexBits - 1);
 
     private readonly ulong _place;
 
@@ -37,7 +44,32 @@ internal readonly record struct Occurrence
     public ulong Seq => _place >> IndexBits;
 
     /// <summary>Gets the index in the batch.</summary>
-    public int Index => (ushort)_place;
+    public int Index => (int)_place & (ReplayedBit - 1);
+
+    /// <summary>Gets whether it is from an import. It is false below feature level 5, where the table tells.</summary>
+    public bool IsReplayed
+    {
+        get => (_place & ReplayedBit) != 0;
+        init => _place = value ? _place | ReplayedBit : _place & ~(ulong)ReplayedBit;
+    }
+
+    /// <summary>Gets how long after <see cref="Time"/> it arrived, in nanoseconds. It is 0 below feature level 5.</summary>
+    public long Delay { get; init; }
+
+    /// <summary>Gets when it arrived. Eviction follows this time, which no source can choose.</summary>
+    public long Arrival => Time + Delay;
+
+    /// <summary>Gets whether it waits for an answer, in a rule that expects one.</summary>
+    public bool IsWaiting => Value == 1;
+
+    /// <summary>Gets whether it has waited in vain, in a rule that expects an answer.</summary>
+    public bool IsOverdue => (Value & OverdueBit) != 0;
+
+    /// <summary>Returns it with a time of arrival.</summary>
+    public Occurrence ArrivedAt(long time) => this with { Delay = time <= Time ? 0 : (long)Math.Min((ulong)(time - Time), EventTime.Max) };
+
+    /// <summary>Returns whether it both happened and arrived more than some nanoseconds before another event.</summary>
+    public bool IsLongBefore(in Occurrence other, long span) => Time < other.Time - span && Arrival < other.Arrival - span;
 
     /// <summary>Returns whether it belongs to a step, from 0.</summary>
     public bool IsOfStep(int step) => (Value >> step & 1) != 0;

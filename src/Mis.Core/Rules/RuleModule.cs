@@ -1,4 +1,5 @@
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Detection;
 
@@ -14,8 +15,8 @@ internal sealed class RuleModule : CoreModule
 
     public override void Open(CoreContext core)
     {
-        var tables = core.Rules.StateBytesMax(core.Domain.Edges.Count, new());
-        core.Memory.Add("tables of rules, for live events and for replayed events per edge", 1, tables);
+        var tables = core.Rules.StateBytesMax(core.Domain.Edges.Count, new() { CountsByArrival = !core.Domain.Has(Feature.EventTimes) });
+        core.Memory.Add("tables of rules", 1, tables);
         core.Memory.Add("copies of these tables in snapshots and checkpoints", 2, tables);
     }
 

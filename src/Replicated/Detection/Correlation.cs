@@ -76,7 +76,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Shared = shared;
         rules = shared?.Rules ?? rules;
         rules = rules.At(Dialect);
-        _engine = new(AtLevel(rules), Limits) { Channels = _channels };
+        _engine = new(AtLevel(rules), EngineLimits.Of(domain)) { Channels = _channels };
         Rules = rules;
         _compiled = ("", rules);
         _targets = scratch?.Targets ?? new();
@@ -182,8 +182,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
             return batch is null || alarm < batch ? alarm : batch;
         }
     }
-
-    private CorrelationLimits Limits => EngineLimits.Of(_domain.Tenant) with { CountsByArrival = !_domain.Has(Feature.EventTimes) };
 
     private ActiveTuning Tuning => _tuning.At(Rules, _inTime.Agreed);
 
@@ -460,7 +458,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _eventsBefore += _engine.Events;
         _forgottenBefore += _engine.ForgottenKeys;
         Rules = Shared?.With(rules) ?? rules;
-        _engine = new(AtLevel(Rules), Limits) { LatestTime = _engine.LatestTime, Channels = _channels };
+        _engine = new(AtLevel(Rules), EngineLimits.Of(_domain)) { LatestTime = _engine.LatestTime, Channels = _channels };
         _compiled = (_rulesText, rules);
         PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)], Prepared.Setup.Lists);
     }

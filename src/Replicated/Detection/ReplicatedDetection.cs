@@ -38,7 +38,7 @@ internal static class ReplicatedDetection
 
     private static MemoryItem TablesOf(ModuleSet tenant, RuleSet rules)
     {
-        var limits = EngineLimits.Of(tenant.Domain.Tenant);
+        var limits = EngineLimits.Of(tenant.Domain);
         var bytes = rules.StateBytesMax(tenant.Domain.SourceEdges.Count, limits);
         var stored = limits.BytesInAll + limits.InstanceBytes;
         return new("tables of rules, with their copies in snapshots and checkpoints", bytes + (2 * stored));
