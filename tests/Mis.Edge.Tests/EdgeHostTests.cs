@@ -125,8 +125,8 @@ public sealed class EdgeHostTests : IDisposable
         Chunk(host, 2, Line);
         CloseBatch(host);
         var events = Events();
-        Assert.Equal((false, _now.WallNanoseconds - 5_000_000), (events[0].Flags.HasFlag(EventFlags.Replayed), events[0].ArrivalTime));
-        Assert.Equal((true, 981_173_106_000_000_000), (events[1].Flags.HasFlag(EventFlags.Replayed), events[1].ArrivalTime));
+        Assert.Equal((false, _now.WallNanoseconds - 5_000_000), (events[0].Flags.HasFlag(EventFlags.Replayed), events[0].EventTime));
+        Assert.Equal((true, 981_173_106_000_000_000), (events[1].Flags.HasFlag(EventFlags.Replayed), events[1].EventTime));
     }
 
     [Fact]
@@ -138,8 +138,8 @@ public sealed class EdgeHostTests : IDisposable
         CloseBatch(host);
         var events = Events();
         Assert.All(events, e => Assert.Equal("192.0.2.7", e.Peer));
-        Assert.Equal(981_173_106_000_000_000, events[0].ArrivalTime);
-        Assert.Equal(1_699_992_780_000_000_000, events[1].ArrivalTime); // 22:13:00 +02:00 is 20:13:00 UTC.
+        Assert.Equal(981_173_106_000_000_000, events[0].EventTime);
+        Assert.Equal(1_699_992_780_000_000_000, events[1].EventTime); // 22:13:00 +02:00 is 20:13:00 UTC.
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class EdgeHostTests : IDisposable
 
         CloseBatch(host);
         int[] years = [2019, 2019, 2020, 2020, 2021, 2021];
-        Assert.Equal([.. years, .. years], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.ArrivalTime / 100).Year));
+        Assert.Equal([.. years, .. years], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.EventTime / 100).Year));
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class EdgeHostTests : IDisposable
         }
 
         CloseBatch(host);
-        Assert.Equal([2019, 2020, 2019, 2010, 2020, 2011], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.ArrivalTime / 100).Year));
+        Assert.Equal([2019, 2020, 2019, 2010, 2020, 2011], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.EventTime / 100).Year));
     }
 
     [Fact]
@@ -479,7 +479,7 @@ public sealed class EdgeHostTests : IDisposable
                     view.Flags,
                     Encoding.UTF8.GetString(view.Action),
                     view.TimeObserved,
-                    view.ArrivalTime,
+                    view.EventTime,
                     PeerOf(view)));
             }
         }
