@@ -182,6 +182,14 @@ internal sealed class KeyTable
         Recount(key, before);
     }
 
+    /// <summary>The same for lack of room, which is counted.</summary>
+    public void ForgetWhere(int key, Func<Occurrence, bool> matches)
+    {
+        var before = OccurrenceCount;
+        RemoveWhere(key, matches);
+        ForgottenOccurrences += before - OccurrenceCount;
+    }
+
     /// <summary>Returns the window of a key, for operations that neither add nor remove events.</summary>
     public ref KeyWindow WindowOf(int key) => ref _keys.WindowOf(key);
 

@@ -144,6 +144,9 @@ public sealed class Rule
 
     internal long LearnNanoseconds { get; }
 
+    /// <summary>Gets how far an event can be from the next one of its alarm.</summary>
+    internal long ReachNanoseconds => Math.Max(WindowNanoseconds, CloseNanoseconds);
+
     /// <summary>Returns what an event adds to the sum over the window.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal Amount WeightOf(in Occurrence item) =>

@@ -263,6 +263,8 @@ public static class MetricHelp
             new("massif_events_late_total", Core, ["edge"], "Events that were ordered after their deadline."),
             new("massif_batches_late_total", Core, [],
                 "Batches that arrived too late to be sorted by time and were processed immediately."),
+            new("massif_rule_events_too_late_total", Core, [],
+                "Matches over 24 hours older than the newest event of their rule and key. Their windows may be incomplete."),
             new("massif_rule_keys_forgotten_total", Core, [],
                 "Keys that rules evicted because their tables were full. Attacks may be missed."),
             new("massif_rule_events_undecided_total", Core, [],

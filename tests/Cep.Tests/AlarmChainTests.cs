@@ -61,9 +61,10 @@ public sealed class AlarmChainTests
     }
 
     [Fact]
-    public void Replayed_and_live_alarms_are_counted_separately()
+    public void At_level_4_replayed_and_live_alarms_are_counted_separately()
     {
-        var run = new Run(Counting("again", "burst") with { Threshold = 2 }, Burst);
+        var rules = RuleSet.Of(Counting("again", "burst") with { Threshold = 2 }, Burst);
+        var run = new Run { Engine = new(rules, TestBatches.Level4) };
         run.Take(new(1), new(2), new(20) { ReplayedAt = 100 }, new(21) { ReplayedAt = 100 });
         Assert.Empty(run.Of("again"));
 
@@ -132,7 +133,7 @@ public sealed class AlarmChainTests
     [Fact]
     public void Only_rules_that_count_alarms_change_the_snapshot_version()
     {
-        static int VersionOf(params RuleDefinition[] rules) => TestBatches.SnapshotOf(new Run(rules).Engine)[4];
+        static int VersionOf(params RuleDefinition[] rules) => TestBatches.SnapshotOf(new Run(rules).Engine)[5];
         Assert.Equal((8, 9), (VersionOf(Burst), VersionOf(Burst, Counting("again", "burst"))));
     }
 
@@ -258,7 +259,7 @@ public sealed class AlarmChainTests
     {
         private ulong _seq;
 
-        public CorrelationEngine Engine { get; } = new(RuleSet.Of(rules));
+        public CorrelationEngine Engine { get; init; } = new(RuleSet.Of(rules));
 
         public List<Alarm> Alarms { get; } = [];
 

@@ -146,9 +146,9 @@ public sealed class CorrelationEngineTests
     }
 
     [Fact]
-    public void Replayed_events_of_two_edges_are_counted_apart_and_those_of_two_incarnations_are_not()
+    public void At_level_4_replayed_events_of_two_edges_are_counted_apart_and_those_of_two_incarnations_are_not()
     {
-        var engine = new TestEngine(TestBatches.Rule(threshold: 2));
+        var engine = new TestEngine(TestBatches.Rule(threshold: 2), TestBatches.Level4);
         var replay = new TestEvent(1) { ReplayedAt = 1_000 };
         engine.TakeBatchOf(new("edge-1", 0, 7), replay);
         engine.TakeBatchOf(new("edge-2", 0, 7), replay);
@@ -204,9 +204,9 @@ public sealed class CorrelationEngineTests
     }
 
     [Fact]
-    public void A_replay_uses_the_claimed_time_and_lives_apart_from_what_is_live()
+    public void At_level_4_a_replay_uses_the_claimed_time_and_lives_apart_from_what_is_live()
     {
-        var engine = new TestEngine(TestBatches.Rule(threshold: 3));
+        var engine = new TestEngine(TestBatches.Rule(threshold: 3), TestBatches.Level4);
         var replay = new TestEvent(1_000) { ReplayedAt = 500_000 };
         engine.Take(new TestEvent(1_000), replay, new TestEvent(1_001), replay with { Seconds = 1_100 });
         Assert.Empty(engine.Alarms);
@@ -219,7 +219,7 @@ public sealed class CorrelationEngineTests
     }
 
     [Fact]
-    public void A_live_source_cannot_choose_its_event_time()
+    public void At_level_4_a_live_source_cannot_choose_its_event_time()
     {
         var batches = new BatchBuilder();
         for (var i = 0; i < 5; i++)
@@ -229,7 +229,7 @@ public sealed class CorrelationEngineTests
             batches.TryAdd(draft);
         }
 
-        var engine = new TestEngine(TestBatches.Rule());
+        var engine = new TestEngine(TestBatches.Rule(), TestBatches.Level4);
         engine.Engine.OnBatch(TestBatches.Edge, 1, batches.Build(), engine);
         Assert.Empty(engine.Alarms);
     }

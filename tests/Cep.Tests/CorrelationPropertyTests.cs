@@ -7,7 +7,7 @@ public sealed class CorrelationPropertyTests
     private static readonly int Seeds = Tier.Cases(400);
 
     [Fact]
-    public void Alarms_are_those_of_the_oracle_through_snapshots_and_repeats()
+    public void At_level_4_alarms_are_those_of_the_oracle_through_snapshots_and_repeats()
     {
         for (var seed = 0; seed < Seeds; seed++) Compare(new Scenario(seed));
     }
@@ -62,14 +62,14 @@ public sealed class CorrelationPropertyTests
     private static void Compare(Scenario scenario)
     {
         var oracle = new CorrelationOracle(scenario.Rule);
-        var engine = new CorrelationEngine(RuleSet.Of(scenario.Rule));
+        var engine = new CorrelationEngine(RuleSet.Of(scenario.Rule), TestBatches.Level4);
         var made = new Collector();
         foreach (var (stream, seq, events) in scenario.Batches)
         {
             oracle.Take(stream, seq, events);
             engine.OnBatch(stream, seq, TestBatches.Of(events), made);
             if (scenario.Random.Next(10) == 0) engine.OnBatch(stream, seq, TestBatches.Of(events), made);
-            if (scenario.Random.Next(10) == 0) engine = Restored(engine, scenario.Rule, null);
+            if (scenario.Random.Next(10) == 0) engine = Restored(engine, scenario.Rule, TestBatches.Level4);
         }
 
         engine.OnTime(made); // Nothing else is to come, so the last revisions are due.

@@ -63,7 +63,7 @@ public sealed class DistinctAttackTests
             one.Engine.OnTime(one);
             several.Engine.OnTime(several);
             Assert.Equal(Measured(one.Alarms), Measured(several.Alarms));
-            Assert.Equal(Measured(one.Changes), Measured(several.Changes));
+            Assert.Equal(Measured(one.Changes).Order(), Measured(several.Changes).Order()); // IDs order those due together.
         }
     }
 

@@ -31,7 +31,7 @@ public sealed class EvictionCompatibilityTests
     [InlineData(10_000, 10_000, 60_000, "DBFFB4B1D5A2BA65")]
     public void Full_tables_produce_the_recorded_states_and_alarms(int keys, int events, int bytes, string expected)
     {
-        var limits = new CorrelationLimits { Keys = keys, Occurrences = events, BytesInAll = bytes, OccurrencesPerKey = 8 };
+        var limits = TestBatches.Level4 with { Keys = keys, Occurrences = events, BytesInAll = bytes, OccurrencesPerKey = 8 };
         var engine = new CorrelationEngine(RuleSet.Of([.. Rules.Select((rule, i) => rule with { Id = $"rule-{i}" })]), limits);
         using var trace = new Trace();
         var random = new Random(1);

@@ -57,10 +57,10 @@ public sealed class FirstSeenAttackTests
     }
 
     [Fact]
-    public void No_edge_teaches_a_value_with_a_time_at_which_the_key_still_learned()
+    public void No_edge_teaches_a_value_with_a_time_of_over_a_day_ago_at_which_the_key_still_learned()
     {
         var engine = new TestEngine(Rule);
-        engine.Take(new TestEvent(1), new TestEvent(200));
+        engine.Take(new TestEvent(1), new TestEvent(86_600));
         engine.TakeBatchOf(new("edge-9", 0, 7), new TestEvent(50, "192.0.2.2"));
         Assert.Equal("edge-9", Assert.Single(Assert.Single(engine.Alarms).Edges));
     }

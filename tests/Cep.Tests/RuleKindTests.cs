@@ -157,9 +157,9 @@ public sealed class RuleKindTests
     }
 
     [Fact]
-    public void For_replayed_events_the_times_in_the_lines_pass()
+    public void At_level_4_the_times_of_replayed_lines_pass()
     {
-        var engine = Engine(Rule() with { Unless = new() { Where = "event.outcome == success" } });
+        var engine = new TestEngine(Rule() with { Unless = new() { Where = "event.outcome == success" } }, TestBatches.Level4);
         engine.Take(new TestEvent(10) { ReplayedAt = 1_000 }, new TestEvent(70, "192.0.2.2") { ReplayedAt = 1_000 });
         Assert.Empty(engine.Alarms);
 
@@ -168,9 +168,9 @@ public sealed class RuleKindTests
     }
 
     [Fact]
-    public void A_replayed_line_from_the_future_lets_no_time_pass()
+    public void At_level_4_a_replayed_line_from_the_future_lets_no_time_pass()
     {
-        var engine = Engine(Rule() with { Unless = new() { Where = "event.outcome == success" } });
+        var engine = new TestEngine(Rule() with { Unless = new() { Where = "event.outcome == success" } }, TestBatches.Level4);
         engine.Engine.LatestTime = 1_000_000_000_000;
         engine.Take(new TestEvent(10) { ReplayedAt = 1_000 }, new TestEvent(90_000, "192.0.2.2") { ReplayedAt = 1_000 });
         Assert.Empty(engine.Alarms);

@@ -32,7 +32,7 @@ public sealed class SnapshotTests
         busy.Take(new TestEvent(-5), new TestEvent(2, Count: 700), new TestEvent(2, "192.0.2.2", uint.MaxValue)); // The last is an alarm.
         Assert.Single(busy.Alarms);
         var snapshot = TestBatches.SnapshotOf(busy.Engine);
-        Assert.InRange(snapshot.Length, 4_000 * 6, 4_000 * 7);
+        Assert.InRange(snapshot.Length, 4_000 * 7, 4_000 * 8);
 
         var restored = new CorrelationEngine(RuleSet.Of(rule));
         restored.Restore(snapshot);
@@ -77,9 +77,9 @@ public sealed class SnapshotTests
     public void Another_version_is_refused_by_its_number()
     {
         var other = TestBatches.SnapshotOf(Busy().Engine);
-        other[4] = 11;
+        other[4] = 12;
         var engine = new CorrelationEngine(RuleSet.Of(TestBatches.Rule()));
-        Assert.Contains("version 11", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
+        Assert.Contains("version 12", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
     }
 
     private static void AssertRefused(byte[] bytes) =>

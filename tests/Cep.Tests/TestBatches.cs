@@ -12,6 +12,9 @@ internal sealed record TestEvent(long Seconds, string Address = "192.0.2.1", uin
     /// <summary>For a replayed event: <see cref="Seconds"/> is the time in the line, and this is the trusted time.</summary>
     public long? ReplayedAt { get; init; }
 
+    /// <summary>For a late event: <see cref="Seconds"/> is the time in the line, and this is the trusted time.</summary>
+    public long? ArrivedAt { get; init; }
+
     public EventOutcome Outcome { get; init; } = EventOutcome.Failure;
 
     public EventFlags Flags { get; init; }
@@ -27,6 +30,9 @@ internal sealed record TestEvent(long Seconds, string Address = "192.0.2.1", uin
 internal static class TestBatches
 {
     public static readonly SourceStream Edge = new("edge-1", 0, 7);
+
+    /// <summary>The engine of feature levels 1 to 4, whose journals must replay unchanged.</summary>
+    public static readonly CorrelationLimits Level4 = new() { CountsByArrival = true };
 
     // A new builder allocates its large buffers, which would take most of the time of these tests.
     private static readonly ThreadLocal<BatchBuilder> Builder = new(() => new());
@@ -49,8 +55,8 @@ internal static class TestBatches
         draft.Count = one.Count;
         draft.Severity = 5;
         draft.Facility = 10;
-        draft.TimeObserved = (one.ReplayedAt * 1_000_000_000) ?? one.Nanoseconds;
-        if (one.ReplayedAt is not null) draft.Time = one.Nanoseconds;
+        draft.TimeObserved = (one.ReplayedAt ?? one.ArrivedAt ?? one.Seconds) * 1_000_000_000;
+        if ((one.ReplayedAt ?? one.ArrivedAt) is not null) draft.Time = one.Nanoseconds;
         draft.Flags = one.Flags | (one.ReplayedAt is null ? EventFlags.None : EventFlags.Replayed);
         FutureTime.Limit(draft);
         if (one.Address.Length > 0)

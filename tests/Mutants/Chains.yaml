@@ -2,21 +2,21 @@
 
 - name: A revision counts as an alarm
   patches:
-    - file: src/Cep/Engine/CorrelationEngine.cs
-      find: 'output.OnAlarm(AlarmMaker.Revise(alarm, _state.Streams));'
-      replace: 'Publish(AlarmMaker.Revise(alarm, _state.Streams), alarm.Table.Rule, [alarm.Latest], output);'
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'output.OnAlarm(AlarmMaker.Revise(alarm, State.Streams));'
+      replace: 'Publish(AlarmMaker.Revise(alarm, State.Streams), alarm.Table.Rule, [alarm.Latest], output);'
   test: AlarmChainTests.Each_alarm_counts_once_and_its_events_are_the_evidence
 
 - name: An alarm counts at the time of its first event
   patches:
-    - file: src/Cep/Engine/CorrelationEngine.cs
-      find: 'rule.WindowNanoseconds : alarm.Last;'
-      replace: 'rule.WindowNanoseconds : alarm.First;'
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'rule.Kind == RuleKind.Absence ? 0 : ^1'
+      replace: '0'
   test: AlarmChainTests.Each_alarm_counts_once_and_its_events_are_the_evidence
 
 - name: A suppressed alarm counts
   patches:
-    - file: src/Cep/Engine/CorrelationEngine.cs
+    - file: src/Cep/Engine/AlarmPublisher.cs
       find: ' || output.IsSuppressed(alarm)'
       replace: ''
   test: AlarmChainTests.A_suppressed_alarm_does_not_count
@@ -31,7 +31,7 @@
 - name: Alarms count only at the end of the batch
   patches:
     - file: src/Cep/Engine/CorrelationEngine.cs
-      find: 'if (_uncounted.Count > 0 && match.Index != index) CountAlarms(output);'
+      find: 'if (_publisher.Uncounted.Count > 0 && match.Index != index) CountAlarms(output);'
       replace: ''
   test: AlarmChainTests.Alarms_count_after_all_rules_have_seen_the_event_and_before_the_next_one
 
@@ -44,9 +44,9 @@
 
 - name: An alarm of unless counts at the time of its event
   patches:
-    - file: src/Cep/Engine/CorrelationEngine.cs
-      find: 'window[0].Time + rule.WindowNanoseconds'
-      replace: 'window[0].Time'
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'trigger.Time + WaitOf(rule)'
+      replace: 'trigger.Time + (0 * WaitOf(rule))'
   test: AlarmChainTests.An_alarm_of_unless_counts_at_the_end_of_its_window_and_answers_a_rule_that_is_also_due
 
 - name: Rules with unless become due in the order of the file
@@ -59,16 +59,16 @@
 - name: The alarms of unless wait for the next batch
   patches:
     - file: src/Cep/Engine/CorrelationEngine.cs
-      find: "            }\n\n            CountAlarms(output);"
-      replace: '            }'
+      find: "now, output);\n            CountAlarms(output);"
+      replace: 'now, output);'
   test: AlarmChainTests.An_alarm_of_unless_counts_at_the_end_of_its_window_and_answers_a_rule_that_is_also_due
 
 - name: Replayed alarms count with live ones
   patches:
     - file: src/Cep/Engine/CorrelationEngine.cs
-      find: '_state.TableOf(rule, replaying)'
-      replace: '_state.TableOf(rule, null)'
-  test: AlarmChainTests.Replayed_and_live_alarms_are_counted_separately
+      find: 'State.TableOf(rule, replaying)'
+      replace: 'State.TableOf(rule, null)'
+  test: AlarmChainTests.At_level_4_replayed_and_live_alarms_are_counted_separately
 
 - name: A count of alarms ignores its condition
   patches:

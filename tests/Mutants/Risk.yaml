@@ -17,8 +17,8 @@
 - name: Risk keeps most of a weight that another edge repeats
   patches:
     - file: src/Cep/KeyWindow.cs
-      find: '_sum -= rule.WeightOf(other);'
-      replace: '_sum -= new Amount(other.Count);'
+      find: 'rule.WeightOf(item) - rule.WeightOf(_items[place])'
+      replace: 'rule.WeightOf(item) - new Amount(_items[place].Count)'
   test: AlarmChainTests.Risk_counts_a_rule_once_if_two_edges_raise_its_alarms
 
 - name: All rules include those that count alarms

@@ -17,8 +17,8 @@
 - name: An alarm that is over takes copies
   patches:
     - file: src/Cep/OpenSpellings.cs
-      find: 'alarm.Takes(item) && '
-      replace: ''
+      find: 'if (alarm.Takes(item) && '
+      replace: 'if ('
   test: TwoSensorTests.An_alarm_that_is_over_takes_no_copies
 
 - name: Root stands for any account below level 4
@@ -44,7 +44,7 @@
 
 - name: An excepted alarm takes other spellings
   patches:
-    - file: src/Cep/Engine/CorrelationEngine.cs
+    - file: src/Cep/Engine/AlarmPublisher.cs
       find: 'other is null || output.IsSuppressed('
-      replace: 'other is null || key < 0 && output.IsSuppressed('
+      replace: 'other is null || key.IsEmpty && output.IsSuppressed('
   test: TwoSensorTests.An_excepted_alarm_takes_no_other_spelling

@@ -38,8 +38,8 @@
 - name: A window expires before its end
   patches:
     - file: src/Cep/Engine/StateExpiry.cs
-      find: 'last.Time + table.Rule.WindowNanoseconds'
-      replace: 'last.Time'
+      find: 'item.Arrival + table.Rule.WindowNanoseconds'
+      replace: 'item.Arrival'
   test: IdleTenantTests.The_windows_of_an_idle_tenant_expire_and_a_longer_window_still_raises_its_alarm
 
 - name: An open alarm expires before its end

@@ -10,19 +10,20 @@ namespace Massif.Cep;
 /// <summary>Creates the revisions of alarms.</summary>
 internal static class AlarmMaker
 {
-    /// <summary>Returns the first revision, of the events of a window.</summary>
+    /// <summary>Returns the first revision, of the events of a window. A serial number above 0 becomes part of its ID.</summary>
     public static Alarm Make(
         KeyTable table,
         ReadOnlySpan<byte> key,
         ReadOnlySpan<Occurrence> window,
         StreamTable streams,
         int eventsMax,
-        AlarmTiming timing = default)
+        AlarmTiming timing = default,
+        long serial = 0)
     {
         var (events, omitted) = EventsOf(table.Rule, window, streams, eventsMax);
         return new(table.Rule, key)
         {
-            Id = IdOf(table.Rule.Definition, key, window, streams),
+            Id = IdOf(table.Rule.Definition, key, window, streams, serial),
             Closes = window[^1].Time + table.Rule.CloseNanoseconds,
             Stream = streams[window[^1].Stream].Stream,
             Edges = NamesOf(window, streams, static origin => origin.Stream.Edge, static evidence => evidence.Edges),
@@ -122,7 +123,8 @@ internal static class AlarmMaker
     }
 
     // The id covers every event of the window, including those that the alarm does not list.
-    private static AlarmId IdOf(RuleDefinition rule, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, StreamTable streams)
+    private static AlarmId IdOf(
+        RuleDefinition rule, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, StreamTable streams, long serial)
     {
         var bytes = new ArrayBufferWriter<byte>();
         bytes.WriteText(rule.Id);
@@ -140,6 +142,7 @@ internal static class AlarmMaker
             streams.EvidenceOf(item.Stream)?.Write(bytes);
         }
 
+        if (serial > 0) bytes.WriteInt64(serial);
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(bytes.WrittenSpan, hash);
         return AlarmId.Read(hash);

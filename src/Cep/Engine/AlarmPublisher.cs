@@ -26,12 +26,13 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
     /// <summary>Gets the alarms to count. It is empty between events, and <see cref="RuleChains"/> bounds what one can add.</summary>
     public Queue<NewAlarm> Uncounted { get; } = new();
 
-    /// <summary>Raises an alarm that later events can continue.</summary>
-    public OpenAlarm Open(KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
+    /// <summary>Raises an alarm that later events can continue, with a serial number if its events may have raised another.</summary>
+    public OpenAlarm Open(
+        KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output, long serial = 0)
     {
         if (State.Open.IsFull)
             foreach (var oldest in State.Open.FirstToGo()) End(oldest, output);
-        var alarm = Make(table, key, window);
+        var alarm = Make(table, key, window, serial);
         var open = new OpenAlarm(table, key.ToArray(), alarm.Id, alarm.Edges, alarm.Channels)
         {
             Raised = Now,
@@ -49,8 +50,8 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
     }
 
     /// <summary>Returns the first revision of the alarm of a window.</summary>
-    public Alarm Make(KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window) =>
-        AlarmMaker.Make(table, key, window, State.Streams, limits.EventsPerAlarm, TimingOf(table.Rule, window[^1]));
+    public Alarm Make(KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, long serial = 0) =>
+        AlarmMaker.Make(table, key, window, State.Streams, limits.EventsPerAlarm, TimingOf(table.Rule, window[^1]), serial);
 
     /// <summary>Publishes the first revision of an alarm.</summary>
     public void Publish(Alarm alarm, Rule rule, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
@@ -106,8 +107,9 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
     {
         var (rule, before) = (alarm.Table.Rule, alarm.Trigger);
         State.Open.Move(alarm, TriggerOf(rule, window));
-        if (!rules.Counting.Contains(rule.Definition.Id) || Make(alarm.Table, alarm.Key, window) is var moved && output.IsSuppressed(moved))
-            return;
+        if (!rules.Counting.Contains(rule.Definition.Id)) return;
+        var moved = Make(alarm.Table, alarm.Key, window);
+        if (output.IsSuppressed(moved)) return;
         Uncounted.Enqueue(new(moved, CountedAt(rule, alarm.Trigger), State.Streams[window[^1].Stream], CountedAt(rule, before)));
     }
 

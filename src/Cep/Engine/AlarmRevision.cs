@@ -56,27 +56,28 @@ internal sealed class AlarmRevision(AlarmPublisher alarms)
         var moved = Math.Min(fresh.Count, refuted.Count);
         foreach (var attack in fresh[..moved]) Update(attack, [refuted.Dequeue()], output);
         foreach (var alarm in refuted) alarms.Withdraw(alarm, AlarmWithdrawal.Refuted, output);
-        foreach (var attack in fresh[moved..]) Raise(history, _after.WindowOf(attack), _after.RestOf(attack), attack.Total, output);
-    }
-
-    /// <summary>Raises an alarm, unless another spelling of the key has one.</summary>
-    /// <param name="history">The key.</param>
-    /// <param name="window">The events that raise it.</param>
-    /// <param name="rest">The later events of the attack.</param>
-    /// <param name="total">The measure of all of them.</param>
-    /// <param name="output">Receives the alarms.</param>
-    public void Raise(
-        KeyHistory history, ReadOnlySpan<Occurrence> window, ReadOnlySpan<Occurrence> rest, Amount total, ICorrelationOutput output)
-    {
-        if (alarms.TryJoin(history.Table, history.Name, window, window[^1], output))
+        foreach (var attack in fresh[moved..])
         {
-            history.Forget(window[0].Time, window[^1].Time);
-            return;
+            if (Raise(history, _after.WindowOf(attack), output, ++alarms.State.Serial) is not { } raised) continue;
+            foreach (ref readonly var item in _after.RestOf(attack)) alarms.Add(raised, item, attack.Total, output);
         }
 
-        var alarm = alarms.Open(history.Table, history.Name, window, output);
-        foreach (ref readonly var item in rest) alarms.Add(alarm, item, total, output);
-        EndDistant(history, alarm, output);
+        if (fresh.Count > moved) EndDistant(history, _after.EventsOf(fresh[^1])[^1], output);
+    }
+
+    /// <summary>Raises the alarm of a window that ends with the newest event of a key.</summary>
+    public void RaiseLatest(KeyHistory history, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
+    {
+        if (Raise(history, window, output, serial: 0) is { } raised) EndDistant(history, raised.Latest, output);
+    }
+
+    /// <summary>Returns the new alarm; null if another spelling of the key has one, which takes the events.</summary>
+    private OpenAlarm? Raise(KeyHistory history, ReadOnlySpan<Occurrence> window, ICorrelationOutput output, long serial)
+    {
+        if (!alarms.TryJoin(history.Table, history.Name, window, window[^1], output))
+            return alarms.Open(history.Table, history.Name, window, output, serial);
+        history.Forget(window[0].Time, window[^1].Time);
+        return null;
     }
 
     private void BuildTimelines(KeyHistory history, List<OpenAlarm> known, bool mayRefute)
@@ -86,13 +87,13 @@ internal sealed class AlarmRevision(AlarmPublisher alarms)
         var given = known;
         if (rule.KeepsAllEvents && mayRefute)
         {
-            _before.Build(rule, earlier, _learnedUntil, given: []);
+            _before.Build(history.Table, earlier, _learnedUntil, given: []);
             var derived = _before.Attacks.Select(attack => (attack.Trigger, attack.Last)).ToHashSet();
             given = known.FindAll(alarm => !derived.Contains((alarm.Trigger.Time, alarm.Latest.Time)));
         }
 
-        if (given.Count > 0 || given == known) _before.Build(rule, earlier, _learnedUntil, given);
-        _after.Build(rule, history.Items, history.LearnsUntil, given);
+        if (given.Count > 0 || given == known) _before.Build(history.Table, earlier, _learnedUntil, given);
+        _after.Build(history.Table, history.Items, history.LearnsUntil, given);
         _unchanged.Clear();
         foreach (var attack in _before.Attacks) _unchanged.Add(attack.WithoutPlace());
         if (rule.KeepsAllEvents) return;
@@ -151,17 +152,16 @@ internal sealed class AlarmRevision(AlarmPublisher alarms)
     private bool HasWholeWindow(OpenAlarm alarm, List<Attack> earlier) =>
         earlier is [{ WindowLength: > 0 } old, ..] && AlarmMaker.FirstOf(_before.WindowOf(old), alarms.State.Streams) == alarm.First;
 
-    /// <summary>Ends the alarms of a key that late events can no longer reach, and the one furthest from a new one if there are too many.</summary>
-    private void EndDistant(KeyHistory history, OpenAlarm raised, ICorrelationOutput output)
+    /// <summary>Ends the alarms of a key that are too old for late events, and those furthest from an event if it has too many.</summary>
+    private void EndDistant(KeyHistory history, Occurrence recent, ICorrelationOutput output)
     {
         var known = alarms.State.Open.AllOf(history.Table, history.Name);
-        if (known.Count == 1) return;
-        var rule = history.Rule;
-        var reach = Math.Max(rule.CloseNanoseconds, rule.WindowNanoseconds) + CorrelationLimits.LatenessMax;
-        var distant = known.FindAll(alarm => alarm.Latest.IsLongBefore(raised.Latest, reach));
-        if (known.Count - distant.Count > AlarmsPerKey) distant.Add(known.IndexOf(raised) < known.Count / 2 ? known[^1] : known[0]);
-        foreach (var alarm in distant.Distinct())
+        while (known.Count > 1)
         {
+            var isOld = known[0].Latest.IsLongBefore(recent, history.Rule.ReachNanoseconds + CorrelationLimits.LatenessMax);
+            if (!isOld && known.Count <= AlarmsPerKey) return;
+            var alarm = isOld || known[known.Count / 2].Trigger.Time <= recent.Time ? known[0] : known[^1];
+            known.Remove(alarm);
             alarms.End(alarm, output);
             history.Forget(alarm.First, alarm.Latest.Time);
         }

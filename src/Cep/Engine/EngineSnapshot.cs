@@ -24,7 +24,8 @@ namespace Massif.Cep;
 /// a rule counts alarms; each counted alarm is then listed as a stream, with its <see cref="AlarmEvidence"/>.
 /// Version 10 is written only if a process has had an event: version 8 or 9 with its version byte, then <see cref="ProcessSnapshot"/>.
 /// From feature level 5 on, the byte 11 precedes those versions. An event then also has 2 * delay + isReplayed, and an alarm ends with
-/// isReplayed:u8 late:i64 withdrawal:u8 trigger:i64 seq:u64 index:i32. Such an engine merges the replay tables of an earlier state.
+/// isReplayed:u8 late:i64 withdrawal:u8 trigger:i64 seq:u64 index:i32. The alarms are followed by serial:i64.
+/// Such an engine merges the replay tables of an earlier state into the live ones.
 /// Only typed rules have fractions: a value is a packed <see cref="Amount"/>, and a negated revision announces fraction:i64 after count.
 /// </remarks>
 internal static class EngineSnapshot
@@ -50,6 +51,7 @@ internal static class EngineSnapshot
         WriteTables(destination, rules, LiveEvents, state.Live, places);
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
         OpenAlarmsForm.Write(destination, state.Open, edges, places);
+        if (state.IsByTime) destination.WriteInt64(state.Serial);
         if (state.Instances.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Instances.Processes);
     }
 
@@ -97,6 +99,7 @@ internal static class EngineSnapshot
         }
 
         OpenAlarmsForm.Read(ref reader, edited, state, edges, new(streams.Length, isByTime, IsImport: false));
+        if (isByTime) state.Serial = reader.ReadInt64();
         if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Instances.Processes);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");

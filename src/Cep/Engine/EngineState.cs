@@ -29,6 +29,9 @@ internal sealed class EngineState
     /// <summary>Gets whether events count at the times when they happened, in one table for each rule.</summary>
     public bool IsByTime => !_limits.CountsByArrival;
 
+    /// <summary>Gets or sets the last serial number that an alarm has got for its ID.</summary>
+    public long Serial { get; set; }
+
     /// <summary>Gets the streams and channels of remembered events.</summary>
     public StreamTable Streams { get; }
 

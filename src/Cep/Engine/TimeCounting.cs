@@ -80,7 +80,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         var rule = table.Rule;
         if (open is null || time > open.Latest.Time + rule.CloseNanoseconds) return null;
         if (time <= open.Latest.Time && rule.Kind != RuleKind.Distinct) return open;
-        var reach = time + Math.Max(rule.CloseNanoseconds, rule.WindowNanoseconds);
+        var reach = time + rule.ReachNanoseconds;
         if (next is not null && next.Trigger.Time <= reach) return null;
         var stored = table.Find(name, hash) is >= 0 and var key ? table.ItemsOf(key) : [];
         if (stored is not [.., var last] || last.Time <= open.Latest.Time) return open;
@@ -92,8 +92,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         for (; alarm is not null; alarm = alarm.Earlier)
         {
             var rule = alarm.Table.Rule;
-            var reach = Math.Max(rule.CloseNanoseconds, rule.WindowNanoseconds);
-            if (time > alarm.Trigger.Time - rule.WindowNanoseconds && time <= alarm.Latest.Time + reach) return true;
+            if (time > alarm.Trigger.Time - rule.WindowNanoseconds && time <= alarm.Latest.Time + rule.ReachNanoseconds) return true;
         }
 
         return false;
@@ -123,7 +122,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         {
             var window = history.FindLastWindow(after: entry.Newest?.Latest.Time ?? EventTime.Never);
             if (window.IsEmpty) history.Thin(place);
-            else _revision.Raise(history, window, [], rule.SumOf(window), output);
+            else _revision.RaiseLatest(history, window, output);
         }
         else if (IsNearAlarm(entry.Newest, item.Time) || _scan.HasWindowWith(rule, history.Items, place))
         {
@@ -154,7 +153,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
             if (entry.IsInOrder && entry.Newest is { } open && !open.IsOverAt(item))
                 alarms.Continue(open, item, open.Total + rule.WeightOf(item), output);
             else
-                _revision.Raise(history, [item], [], rule.WeightOf(item), output);
+                _revision.RaiseLatest(history, [item], output);
             return;
         }
 

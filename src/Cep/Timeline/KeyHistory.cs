@@ -143,24 +143,26 @@ internal readonly struct KeyHistory(KeyTable table, int key)
             if (Items[i].IsWaiting && table.DueOf(Items[i]) <= now) table.WindowOf(key).MarkOverdue(i);
     }
 
-    private void MakeRoom(Occurrence item)
+    private void MakeRoom(in Occurrence item)
     {
-        var items = Items;
-        var window = Rule.WindowNanoseconds;
-        var reach = Math.Max(window, Rule.CloseNanoseconds) + CorrelationLimits.LatenessMax;
-        if (Rule.Kind != RuleKind.FirstSeen && items[items.Length / 4].IsLongBefore(item, reach))
-            table.RemoveWhere(key, old => old.IsLongBefore(item, reach));
-        if (!table.IsFull(key)) return;
+        var reach = Rule.ReachNanoseconds + CorrelationLimits.LatenessMax;
+        if (Rule.Kind != RuleKind.FirstSeen && Items[Items.Length / 4].IsLongBefore(item, reach)) Expire(item, reach);
+        if (table.IsFull(key)) FreeQuarter(item.Time);
+    }
 
-        // The windows of the newest event and of this one are the last to lose events.
-        var (recent, left) = (LatestTime - window, Items.Length / 4);
-        var spare = 0;
+    private void Expire(Occurrence item, long reach) => table.RemoveWhere(key, old => old.IsLongBefore(item, reach));
+
+    // The windows of the newest event and of the one that needs room are the last to lose events.
+    private void FreeQuarter(long time)
+    {
+        var (window, left, spare) = (Rule.WindowNanoseconds, Items.Length / 4, 0);
+        var recent = LatestTime - window;
         foreach (ref readonly var old in Items)
             if (IsSpare(old)) spare++;
-        if (spare >= left) table.RemoveWhere(key, old => IsSpare(old) && left-- > 0);
+        if (spare >= left) table.ForgetWhere(key, old => IsSpare(old) && left-- > 0);
         else table.MakeRoom(key);
 
-        bool IsSpare(Occurrence old) => old.Time <= recent && (old.Time <= item.Time - window || old.Time >= item.Time + window);
+        bool IsSpare(Occurrence old) => old.Time <= recent && (old.Time <= time - window || old.Time >= time + window);
     }
 
     private int IndexOf(in Occurrence counted)

@@ -37,13 +37,13 @@ internal sealed class KeyTimeline
     private ReadOnlySpan<Occurrence> Events => CollectionsMarshal.AsSpan(_events);
 
     /// <summary>Finds the attacks.</summary>
-    /// <param name="rule">The rule.</param>
+    /// <param name="table">The table of the key.</param>
     /// <param name="items">The history.</param>
     /// <param name="learnsUntil">The time until which no value is new.</param>
     /// <param name="given">Alarms that count as attacks whatever the history has of them, in the order of time.</param>
-    public void Build(Rule rule, ReadOnlySpan<Occurrence> items, long learnsUntil, List<OpenAlarm> given)
+    public void Build(KeyTable table, ReadOnlySpan<Occurrence> items, long learnsUntil, List<OpenAlarm> given)
     {
-        _rule = rule;
+        var rule = _rule = table.Rule;
         Attacks.Clear();
         Select(rule, items, learnsUntil);
         var events = Events;
@@ -70,7 +70,8 @@ internal sealed class KeyTimeline
             }
 
             var total = rule.Kind == RuleKind.Distinct ? new(_scan.Peak(isFound ? end - 1 : end, stop)) : rule.SumOf(events[start..stop]);
-            Attacks.Add(new(start, end - start, stop - start, trigger, last, total) { First = isFound ? events[start].Time : trigger });
+            var first = isFound ? AlarmMaker.FirstOf(events[start..end], table.Streams) : trigger;
+            Attacks.Add(new(start, end - start, stop - start, trigger, last, total) { First = first });
             from = stop;
         }
     }

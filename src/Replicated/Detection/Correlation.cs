@@ -48,7 +48,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly Counters.Counter _unreadable;
     private readonly CounterShare _late;
     private readonly CounterShare _forgotten;
-    private readonly Counters.Counter _unusable;
+    private readonly Counters.Counter _unusable, _tooLate;
 
     /// <summary>Creates one without state.</summary>
     /// <param name="domain">The domain.</param>
@@ -91,6 +91,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _late = new(counters.Of("massif_batches_late_total"), domain.Tenant);
         _forgotten = new(counters.Of("massif_rule_keys_forgotten_total"), domain.Tenant);
         _unusable = counters.Of("massif_rule_values_unusable_total");
+        _tooLate = counters.Of("massif_rule_events_too_late_total");
         _unreadable = counters.Of("massif_batches_unreadable_total");
     }
 
@@ -422,7 +423,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         if (Tuning.Filter is { } filter)
             foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _triage.CountSuppressed(number, events);
         _work?.Add(_domain.Tenant.Number, StepsOf(matches), header.PayloadLength);
+        var tooLate = _engine.TooLateEvents;
         var outcome = _engine.OnBatch(stream, header.Instance.Seq, matches, this);
+        _tooLate.Add(_engine.TooLateEvents - tooLate);
         if (outcome == BatchOutcome.Unreadable) _unreadable.Add();
         if (outcome == BatchOutcome.Correlated) _costAlarms.Raise(matches, Rules, stream, header.Instance.Seq, _inTime.Agreed);
         _targets.EndBatch();

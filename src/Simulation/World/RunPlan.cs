@@ -41,6 +41,9 @@ internal sealed record RunPlan
     /// <summary>Most bytes that are added to a line or a batch.</summary>
     public required int PaddingBytes { get; init; }
 
+    /// <summary>Draws how many seconds before the run a line was written; null if lines are written during the run.</summary>
+    public Func<Prng, int>? DrawAge { get; init; }
+
     /// <summary>Length of the first phase in nanoseconds.</summary>
     public required long FaultyPeriod { get; init; }
 

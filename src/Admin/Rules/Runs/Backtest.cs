@@ -123,10 +123,13 @@ internal sealed class Backtest
     public Backtest(RuleSet rules, bool probes)
     {
         var definitions = rules.Rules.ToDictionary(rule => rule.Definition.Id, rule => rule.Definition, StringComparer.Ordinal);
-        _run = new(
-            rules,
-            alarm => _alarms[alarm.Id] = PastAlarm.Of(definitions[alarm.RuleId], alarm, _alarms.GetValueOrDefault(alarm.Id)),
-            probes);
+        _run = new(rules, Note, probes);
+
+        void Note(Alarm alarm)
+        {
+            if (alarm.Timing.IsWithdrawn) _alarms.Remove(alarm.Id);
+            else _alarms[alarm.Id] = PastAlarm.Of(definitions[alarm.RuleId], alarm, _alarms.GetValueOrDefault(alarm.Id));
+        }
     }
 
     /// <inheritdoc cref="ScheduleReplay.IsExact"/>
@@ -141,7 +144,8 @@ internal sealed class Backtest
     /// <summary>Takes the next event.</summary>
     public void Take(EventDraft draft, string edge = "edge")
     {
-        _start = Math.Min(_start, TimeOf(draft));
+        draft.TimeObserved = TimeOf(draft);
+        _start = Math.Min(_start, draft.TimeObserved);
         _events++;
         _run.Edge = edge;
         _run.Take(draft);
@@ -197,5 +201,5 @@ internal sealed class Backtest
     }
 
     private static long TimeOf(EventDraft draft) =>
-        (draft.Flags & EventFlags.Replayed) != 0 ? draft.Time ?? draft.TimeObserved : draft.TimeObserved;
+        draft.Time is { } time ? EventTimes.Of(time, draft.TimeObserved) : draft.TimeObserved;
 }

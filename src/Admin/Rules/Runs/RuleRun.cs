@@ -71,7 +71,7 @@ internal sealed class RuleRun : ICorrelationOutput
     /// <summary>Gets whether a rule reached its memory limit and evicted keys.</summary>
     public bool HasEvicted => _engine.ForgottenKeys > 0;
 
-    /// <summary>Gets or sets the edge of the next events. Replayed events of different edges are counted separately.</summary>
+    /// <summary>Gets or sets the edge of the next events.</summary>
     public string Edge
     {
         get => _edge;

@@ -16,6 +16,9 @@ internal sealed class LineLedger(bool hasLines)
     private readonly Dictionary<(int Edge, int Listener, ulong Incarnation), int> _delivered = [];
     private readonly HashSet<int> _withoutOrder = [];
 
+    /// <summary>Gets or sets an observer of the event of each delivered line.</summary>
+    public Action<EventView>? Delivered { get; set; }
+
     /// <summary>Returns the name of an opaque batch: the number in front of its padding, and its length.</summary>
     public static string NameOf(ReadOnlySpan<byte> payload) =>
         string.Create(CultureInfo.InvariantCulture, $"{BinaryPrimitives.ReadInt32LittleEndian(payload)} of {payload.Length} bytes");
@@ -65,6 +68,7 @@ internal sealed class LineLedger(bool hasLines)
             var line = Deliver(instance, Encoding.Latin1.GetString(entry.Raw));
             var replayed = (entry.Flags & EventFlags.Replayed) != 0;
             Demand.That(replayed == (line.Listener == 1), "Integrity", $"line {line.Serial} has the wrong flags");
+            Delivered?.Invoke(entry);
         }
     }
 

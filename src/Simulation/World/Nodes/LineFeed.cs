@@ -94,7 +94,8 @@ internal sealed class LineFeed
 
     private string Text(int listener, int serial)
     {
-        var time = DateTime.UnixEpoch.AddTicks((SimulatedClock.WallStart / 100) + (serial * TimeSpan.TicksPerSecond / 2));
+        var sinceStart = -TimeSpan.TicksPerSecond * _world.Plan.DrawAge?.Invoke(_prng) ?? serial * TimeSpan.TicksPerSecond / 2;
+        var time = DateTime.UnixEpoch.AddTicks((SimulatedClock.WallStart / 100) + sinceStart);
         var head = string.Create(CultureInfo.InvariantCulture, $"<38>{time:MMM} {time.Day,2} {time:HH:mm:ss} host-{listener} ");
         var text = _prng.Chance(60)
             ? string.Create(

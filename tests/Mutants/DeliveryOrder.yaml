@@ -1,0 +1,94 @@
+# Rules count events at their own times, in any order of arrival.
+- name: Rules count at arrival
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: '_limits.CountsByArrival ? match.Arrival : match.Time'
+      replace: 'match.Arrival'
+  test: LateEventTests.Mistakes_on_twelve_days_that_arrive_together_raise_nothing
+- name: Level 4 counts at event time
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: '_limits.CountsByArrival ? match.Arrival : match.Time'
+      replace: 'match.Time'
+  test: LateEventTests.Feature_level_4_counts_at_arrival
+- name: A late event completes no later window
+  patches:
+    - file: src/Cep/Engine/TimeCounting.cs
+      find: ' || _scan.HasWindowWith(rule, history.Items, place)'
+      replace: ''
+  test: DeliveryOrderTests.Every_delivery_raises_the_alarms_of_the_ordered_log
+- name: An event that extends an attack reaches no later alarm
+  patches:
+    - file: src/Cep/Engine/TimeCounting.cs
+      find: 'next.Trigger.Time <= reach'
+      replace: 'next.Trigger.Time > reach'
+  test: LateEventTests.An_event_between_two_attacks_merges_them
+- name: A broken sequence keeps its alarm
+  patches:
+    - file: src/Cep/Engine/AlarmRevision.cs
+      find: 'rule.KeepsAllEvents && mayRefute'
+      replace: 'rule.KeepsAllEvents && !mayRefute'
+  test: LateEventTests.A_late_event_that_breaks_a_sequence_withdraws_its_alarm
+- name: An event that is too late withdraws an alarm
+  patches:
+    - file: src/Cep/Engine/TimeCounting.cs
+      find: '_revision.End(history, !entry.IsTooLate, output)'
+      replace: '_revision.End(history, true, output)'
+  test: LateEventTests.An_event_that_is_too_late_is_counted_and_withdraws_nothing
+- name: Eviction withdraws an alarm
+  patches:
+    - file: src/Cep/Engine/AlarmRevision.cs
+      find: '!derived.Contains((alarm.Trigger.Time, alarm.Latest.Time))'
+      replace: 'derived.Count < 0'
+  test: LateEventTests.An_alarm_whose_events_were_evicted_is_not_withdrawn
+- name: Eviction follows timestamps
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: 'item.ArrivedAt(Math.Min(arrival, LatestTime))'
+      replace: 'item.ArrivedAt(Math.Min(arrival, item.Time))'
+  test: LateEventTests.Current_timestamps_do_not_evict_an_attack_that_arrived_after_them
+- name: A full key drops the backlog first
+  patches:
+    - file: src/Cep/Timeline/KeyHistory.cs
+      find: ' && (old.Time <= time - window || old.Time >= time + window)'
+      replace: ' && time > 0'
+  test: LateEventTests.A_full_key_keeps_the_window_of_a_backlog
+- name: A late event does not wait for its answer
+  patches:
+    - file: src/Cep/KeyTable.cs
+      find: '_rule.WindowNanoseconds, waiting.Arrival)'
+      replace: '_rule.WindowNanoseconds, waiting.Time)'
+  test: LateEventTests.A_late_event_gives_its_answer_time_to_arrive
+- name: An alarm that is raised again has the same ID
+  patches:
+    - file: src/Cep/Engine/AlarmRevision.cs
+      find: '++alarms.State.Serial'
+      replace: 'alarms.State.Serial'
+  test: DeliveryOrderTests.Every_delivery_raises_the_alarms_of_the_ordered_log
+- name: A moved alarm counts at its former time
+  patches:
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'if (output.IsSuppressed(moved)) return;'
+      replace: 'if (!output.IsSuppressed(moved)) return;'
+  test: DeliveryOrderTests.Every_delivery_raises_the_alarms_of_the_ordered_log
+- name: A revision keeps the lateness of the one before
+  patches:
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'alarm.Timing = TimingOf(alarm.Table.Rule, alarm.Latest);'
+      replace: ''
+  test: LateEventTests.An_alarm_says_how_late_it_is_until_the_attack_goes_on
+- name: A live event leaves an alarm silent
+  patches:
+    - file: src/Cep/OpenAlarm.cs
+      find: 'IsReplayed &= item.IsReplayed || Table.Edge is not null;'
+      replace: ''
+  test: LateEventTests.An_import_counts_with_live_events_and_is_silent_only_alone
+- name: Late events miss the alarms near them
+  patches:
+    - file: src/Cep/Engine/TimeCounting.cs
+      find: 'IsNearAlarm(entry.Newest, item.Time) || '
+      replace: '!IsNearAlarm(entry.Newest, item.Time) && '
+  scenario: Late
+  replicas: 4
+  violates: [DeliveryOrder]
+  seed: 0
