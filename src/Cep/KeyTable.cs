@@ -148,7 +148,9 @@ internal sealed class KeyTable
         if (kind == RuleKind.FirstSeen || !_keys.TrySetOnly(key, kind == RuleKind.Distinct ? item with { Count = 1 } : item))
         {
             ref var window = ref _keys.WindowOf(key);
-            place = kind is RuleKind.Distinct or RuleKind.FirstSeen ? window.InsertValue(item, _rule, _pool) : window.Remember(item, _rule, _pool);
+            place = kind is RuleKind.Distinct or RuleKind.FirstSeen
+                ? window.InsertValue(item, _rule, _pool)
+                : window.Remember(item, _rule, _pool);
         }
 
         if (kind == RuleKind.Absence && item.IsWaiting) NextDue = Math.Min(NextDue, DueOf(item));

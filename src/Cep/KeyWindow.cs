@@ -144,7 +144,8 @@ internal struct KeyWindow
     }
 
     /// <summary>Marks an event as <see cref="Occurrence.IsOverdue"/>.</summary>
-    public readonly void MarkOverdue(int place) => _items[place] = _items[place] with { Value = _items[place].Value | Occurrence.OverdueBit };
+    public readonly void MarkOverdue(int place) =>
+        _items[place] = _items[place] with { Value = _items[place].Value | Occurrence.OverdueBit };
 
     /// <summary>Removes events by their index.</summary>
     public void RemoveRange(int start, int count, Rule rule)

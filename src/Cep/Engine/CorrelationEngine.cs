@@ -196,7 +196,7 @@ public sealed class CorrelationEngine
         while (State.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) _publisher.Tell(alarm, output);
     }
 
-    /// <summary>Gives a new alarm of a scheduled search to the rules that count it. Below level 5, it counts at the time of its run.</summary>
+    /// <summary>Gives a new alarm of a scheduled search to the rules that count it; below level 5, with the time of its run.</summary>
     public void CountScheduled(Alarm alarm, long time, ICorrelationOutput output)
     {
         if (output.IsSuppressed(alarm) || !_rules.Counting.Contains(alarm.RuleId)) return;

@@ -71,7 +71,7 @@ internal readonly struct KeyHistory(KeyTable table, int key)
         return Rule.SumOf(window).Reaches(Rule.Threshold) ? window : [];
     }
 
-    /// <summary>Removes an event that lies between two others of its value and edge, if every window that has it has one of those.</summary>
+    /// <summary>Removes an event between two others of its value and edge, if every window that has it has one of those.</summary>
     /// <param name="place">The index of a new event, which can be the middle or the last of the three.</param>
     public void Thin(int place)
     {

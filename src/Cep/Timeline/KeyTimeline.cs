@@ -121,7 +121,8 @@ internal sealed class KeyTimeline
 
     private bool FindWindow(Rule rule, int from, int limit, out int start, out int end)
     {
-        if (rule.Kind is not (RuleKind.FirstSeen or RuleKind.Absence)) return _scan.Find(rule, Events[..limit], from, from, out start, out end);
+        if (rule.Kind is not (RuleKind.FirstSeen or RuleKind.Absence))
+            return _scan.Find(rule, Events[..limit], from, from, out start, out end);
         (start, end) = (from, from < limit ? EndOfGroup(rule, from) : from);
         return from < limit;
     }

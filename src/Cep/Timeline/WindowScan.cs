@@ -12,7 +12,8 @@ internal sealed class WindowScan
     /// <summary>Returns whether a window that has one of the events raises an alarm.</summary>
     public bool HasWindowWith(Rule rule, ReadOnlySpan<Occurrence> items, int place)
     {
-        if (rule.Kind == RuleKind.Distinct) return new Amount(PeakWith(rule, items, place, rule.Threshold.Whole - 1)).Reaches(rule.Threshold);
+        if (rule.Kind == RuleKind.Distinct)
+            return new Amount(PeakWith(rule, items, place, rule.Threshold.Whole - 1)).Reaches(rule.Threshold);
         items = Around(rule, items, ref place);
         return Find(rule, items, floor: 0, place, out _, out _);
     }

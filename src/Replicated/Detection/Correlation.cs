@@ -25,6 +25,8 @@ namespace Massif.Replicated.Detection;
 /// <summary>Correlation and its alarms, over all edges in the one order: equal at all correct replicas.</summary>
 public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 {
+    private const byte ByArrival = 10, ByEventTime = 11; // Versions of the state.
+
     private readonly DomainDescription _domain;
     private readonly AlarmTriage _triage;
     private readonly Action<Alarm, RuleSet>? _raised;
@@ -168,7 +170,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public string Name => "correlation";
 
     /// <inheritdoc />
-    public byte Version => 10;
+    public byte Version => _domain.Has(Feature.EventTimes) ? ByEventTime : ByArrival;
 
     /// <summary>Gets how many batches wait for those of other edges.</summary>
     public int Waiting => _inTime.Count;
@@ -373,6 +375,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Store.Restore(TakePart(ref state), trims: Shared is null);
         Idle?.Read(state);
     }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state, byte storedVersion) =>
+        Restore(storedVersion >= ByArrival ? state : throw new FormatException($"{Name} has no migration from version {storedVersion}."));
 
     private List<StoredRulePart> DecidedParts() => Parts?.Resolve(RulePartList.HashesIn(_rulesText)) ?? [];
 

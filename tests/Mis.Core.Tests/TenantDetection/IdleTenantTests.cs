@@ -10,14 +10,14 @@ public sealed class IdleTenantTests
     public void The_windows_of_an_idle_tenant_expire_and_a_longer_window_still_raises_its_alarm()
     {
         var rig = new DetectionRig(File(Rule("short", "threshold: 3, window_seconds: 60")));
-        Assert.Null(rig.Decide("beta", "rules", File(Rule("long", "threshold: 2, window_seconds: 86400"))));
+        Assert.Null(rig.Decide("beta", "rules", File(Rule("long", "threshold: 2, window_seconds: 172800"))));
         rig.Send(OfAcme, Enumerable.Range(0, Keys));
         rig.Send(OfBeta, [5]);
-        rig.Pass(Hour / 2);
-        Assert.True(HasWindows(rig));
+        rig.Pass(Day - Hour);
+        Assert.True(HasWindows(rig)); // A late event can still complete them.
 
         rig.NextEpoch([.. rig.Domain.Tenants]);
-        rig.Pass(Hour);
+        rig.Pass(3 * Hour);
         Assert.InRange(SizeOf(rig.Acme.Correlation), 1, 1024);
         Assert.Equal(0, rig.Test.Counters.Of("massif_rule_keys_forgotten_total").Value);
         rig.Send(OfBeta, [5]);

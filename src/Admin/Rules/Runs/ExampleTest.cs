@@ -91,7 +91,8 @@ internal static class ExampleTest
         var lists = rules.Lists.Union(rules.Rules.SelectMany(one => one.Search?.Lists ?? []));
         var run = new RuleRun(rules.With([.. lists.Select(name => new IndicatorList(name, listed))]), alarm =>
         {
-            if ((alarm.Revision == 1 || alarm.Process?.IsWithdrawn == true) && alarm.RuleId == rule.Id) alarms.Add(alarm);
+            if (alarm.Timing.IsWithdrawn) alarms.RemoveAll(raised => raised.Id == alarm.Id);
+            else if ((alarm.Revision == 1 || alarm.Process?.IsWithdrawn == true) && alarm.RuleId == rule.Id) alarms.Add(alarm);
         });
         run.Schedules.IsPeriodic = false;
         var draft = new EventDraft();
@@ -105,6 +106,7 @@ internal static class ExampleTest
                 Translate(line, n, audit, draft);
                 fields.Apply(draft);
                 draft.TimeObserved = (draft.Time ?? start) + (n * line.EverySeconds * Second);
+                if (draft.Time is not null) draft.Time = draft.TimeObserved;
                 run.Take(draft);
             }
         }

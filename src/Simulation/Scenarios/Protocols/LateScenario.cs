@@ -40,7 +40,8 @@ internal sealed class LateScenario(DomainWorld world) : Driver
         var expected = _failures.GroupBy(one => one.Address, one => one.Time)
             .SelectMany(times => AlarmsOf(times.Key, [.. times.Order()]))
             .Order().ToList();
-        Demand.That(raised.SequenceEqual(expected), "DeliveryOrder", $"the alarms are {string.Concat(raised)}, not {string.Concat(expected)}");
+        Demand.That(
+            raised.SequenceEqual(expected), "DeliveryOrder", $"the alarms are {string.Concat(raised)}, not {string.Concat(expected)}");
     }
 
     private static IEnumerable<(string Address, long First, long Last, long Count)> AlarmsOf(string address, List<long> times)
@@ -56,7 +57,9 @@ internal sealed class LateScenario(DomainWorld world) : Driver
 
     private void Note(EventView view)
     {
+        // An import counts at the times of its lines, even if the clock of its edge has jumped back behind them.
+        var time = (view.Flags & EventFlags.Replayed) == 0 ? view.EventTime : view.WindowTime;
         if (view.Outcome == EventOutcome.Failure && view.TryGetAddress(EventField.SourceAddress, out var address))
-            _failures.Add((address.ToString(), view.EventTime));
+            _failures.Add((address.ToString(), time));
     }
 }
