@@ -23,7 +23,8 @@ internal static class ShippersBenchmark
         var (http, forward) = (domain.AddInput("http", null, hasTls: false), domain.AddInput("forward", null, hasTls: false, "forward"));
         await domain.StartAsync([domain.Edge.Id], untilReady: false, cancel);
         using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        var lines = Enumerable.Range(0, RequestLines).Select(i => SyslogLines.All[i % SyslogLines.All.Count]).ToList();
+        var all = SyslogLines.Current().ToList();
+        var lines = Enumerable.Range(0, RequestLines).Select(i => all[i % all.Count]).ToList();
         var turns = new List<(string Protocol, double Rate, double Cpu)>();
         for (var round = -(int)run.WarmUp.TotalSeconds; round < run.Slices; round++)
         {

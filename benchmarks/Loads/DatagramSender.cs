@@ -16,7 +16,7 @@ internal sealed class DatagramSender : IDisposable
     private const int SolUdp = 17;
     private const int UdpSegment = 103;
 
-    private static readonly byte[][] Lines = [.. SyslogLines.All.Select(Encoding.UTF8.GetBytes)];
+    private static readonly byte[][] Lines = [.. SyslogLines.Current().Select(Encoding.UTF8.GetBytes)];
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
     private long _sent;

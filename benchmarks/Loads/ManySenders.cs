@@ -9,6 +9,8 @@ internal sealed class ManySenders : IDisposable
 {
     private const int LinesOfEach = 16;
 
+    private static readonly string[] Lines = [.. SyslogLines.Current()];
+
     private readonly Connections _connections;
     private readonly List<(Socket Socket, byte[] Lines)> _machines;
     private readonly Thread _thread;
@@ -33,7 +35,7 @@ internal sealed class ManySenders : IDisposable
 
     private static byte[] LinesOf(int machine)
     {
-        var lines = Enumerable.Range(machine * LinesOfEach, LinesOfEach).Select(i => SyslogLines.All[i % SyslogLines.All.Count] + "\n");
+        var lines = Enumerable.Range(machine * LinesOfEach, LinesOfEach).Select(i => Lines[i % Lines.Length] + "\n");
         return Encoding.UTF8.GetBytes(string.Concat(lines).Replace(" web-1 ", $" web-{machine + 1} ", StringComparison.Ordinal));
     }
 

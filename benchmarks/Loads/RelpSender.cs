@@ -20,7 +20,7 @@ internal sealed class RelpSender : ILineSender
 
     // All but the number of the transaction.
     private static readonly byte[][] Frames =
-        [.. SyslogLines.All.Select(line => Encoding.UTF8.GetBytes($" syslog {Encoding.UTF8.GetByteCount(line)} {line}\n"))];
+        [.. SyslogLines.Current().Select(line => Encoding.UTF8.GetBytes($" syslog {Encoding.UTF8.GetByteCount(line)} {line}\n"))];
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
     private readonly Thread _writing;

@@ -41,11 +41,35 @@ internal static class SyslogLines
     /// <summary>Gets the mean length of an event in a packed batch, in bytes.</summary>
     public static double PackedBytes { get; } = (double)Batches.Sum(made => made.Batch.Bytes.Length) / Batches.Sum(made => made.Events);
 
+    /// <summary>Returns the lines with the current time. With their own, an edge would take them for a backlog.</summary>
+    public static IEnumerable<string> Current()
+    {
+        const string Rfc5424 = "<38>1 ";
+        var now = TimeProvider.System.GetUtcNow();
+        var iso = now.ToString("s", CultureInfo.InvariantCulture);
+        var bsd = string.Create(CultureInfo.InvariantCulture, $"{now.ToLocalTime():MMM} {now.ToLocalTime().Day,2} {now.ToLocalTime():T}");
+        return All.Select(line => line[0] == '<'
+            ? string.Concat(line.AsSpan(0, Rfc5424.Length), iso, line.AsSpan(Rfc5424.Length + iso.Length))
+            : string.Concat(bsd, line.AsSpan(bsd.Length)));
+    }
+
+    /// <summary>Returns a function that gives the next block, with times that are at most a second old.</summary>
+    public static Func<LineBlock> Live()
+    {
+        var (blocks, second, index) = (Blocks, 0L, 0);
+        return () =>
+        {
+            if (TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() is var now && now != second)
+                (blocks, second) = (Cut(Encoding.UTF8.GetBytes(string.Join('\n', Current().Append("")))), now);
+            return blocks[index++ % blocks.Count];
+        };
+    }
+
     /// <summary>Returns lines that raise one alarm for an address.</summary>
     public static byte[] FailedLogins(string address, int count) => Encoding.ASCII.GetBytes(string.Concat(Enumerable.Range(0, count).Select(
         i => string.Create(
             CultureInfo.InvariantCulture,
-            $"<38>Nov 21 12:00:00 web-1 sshd[{10_000 + i}]: Failed password for root from {address} port {40_000 + i} ssh2\n"))));
+            $"<38>1 - web-1 sshd {10_000 + i} - - Failed password for root from {address} port {40_000 + i} ssh2\n"))));
 
     private static byte[] ReadSamples()
     {

@@ -24,8 +24,7 @@ internal sealed class SyslogSender : ILineSender
     /// <param name="next">Returns the next lines; null for <see cref="SyslogLines"/>.</param>
     public SyslogSender(IPEndPoint listener, long allowed = long.MaxValue, bool hasTls = false, Func<LineBlock>? next = null)
     {
-        var index = 0;
-        _next = next ?? (() => SyslogLines.Blocks[index++ % SyslogLines.Blocks.Count]);
+        _next = next ?? SyslogLines.Live();
         _allowed = allowed;
         try
         {

@@ -18,7 +18,7 @@ internal static class IdleTenantMemory
     {
         run.Request.Progress($"{TenantsBenchmark.Name}: memory after {EventsPerTenant:N0} events of each");
         var rules = CorrelateBenchmark.RulesOf(run);
-        var lines = new VariedLines(seed: 1).Write(new byte[EventsPerTenant * VariedLines.LineBytesMax], EventsPerTenant);
+        var lines = new VariedLines(seed: 1).Live(EventsPerTenant)();
         var texts = System.Text.Encoding.UTF8.GetString(lines.Bytes.Span).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var batches = CorrelateBenchmark.MakeBatches(texts, EventsPerTenant);
         var one = LiveWith(1, rules, batches);

@@ -10,7 +10,7 @@ messages:
   - text:
       - '[<@timestamp auto>] info [<labels.service word>] <client word> - <user.name> "<_>" FAILED LOGIN <_ word>: <event.reason>'
       - '[<@timestamp auto>] info [<labels.service word>] <client word> - <user.name> "<_>" DEFERRED LOGIN <_ word>: <event.reason>'
-      - '<client word> - <user.name> [<@timestamp mdy>] "<_>" FAILED LOGIN <_ word>: <event.reason>'
+      - '<client word> - <user.name last> [<@timestamp mdy>] "<_>" FAILED LOGIN <_ word>: <event.reason>'
     set: {event.outcome: failure}
 examples:
   - line: '[2026-12-01 10:00:00 +0000] info [cpaneld] 203.0.113.9 - kim "POST /login/ HTTP/1.1" FAILED LOGIN cpaneld: user password incorrect'

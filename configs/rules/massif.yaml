@@ -18,6 +18,24 @@ rules:
           - fields: {event.dataset: massif, event.action: source_back, host.name: web-1, labels.listener: syslog, labels.silent_s: '1800'}
         alarms: []
 
+  - id: source-clock-wrong
+    version: 1
+    title: Clock of a log source is wrong
+    description: >-
+      The host's live lines are steadily behind or ahead, or have an impossible date. The edge corrects the times of its events.
+      Check the host's time service and zone, and who changed them: an intruder can set a clock to move events out of sight.
+    severity: medium
+    attack: [T1070]
+    where: event.dataset == massif and event.action == source_clock_wrong
+    key: [host.name?, labels.listener]
+    examples:
+      - lines:
+          - fields: {event.dataset: massif, event.action: source_clock_wrong, host.name: web-1, labels.listener: syslog}
+        alarms: [web-1 syslog]
+      - lines:
+          - fields: {event.dataset: generic, event.action: source_clock_wrong, host.name: web-1, labels.listener: syslog}
+        alarms: []
+
   - id: source-unparsed
     version: 1
     title: Log source is no longer understood

@@ -375,7 +375,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         var offset = zones?.Zone is { } zone
             ? LogZones.OffsetMinutes(zone, now.WallNanoseconds)
             : input.Options.Messages.DefaultTimezoneMinutes;
-        var known = new AgentFacts(facts, offset, isCut) { ReadAt = now.WallNanoseconds, Zones = zones };
+        var isAssumed = input.Options.Messages.IsZoneAssumed && input.Options.Messages.Zones?.OfSender(peer, host: []) is null;
+        var known = new AgentFacts(facts, offset, isCut) { ReadAt = now.WallNanoseconds, Zones = zones, IsZoneAssumed = isAssumed };
         // A mark also covers the earlier messages, which a crash would lose while the pipeline keeps them.
         if (_events?.Pipeline.NextRelease is not null) mark = default;
         if (_events?.Take(ref text, ref known, input, isOwn: true, now) != false)

@@ -29,7 +29,7 @@ public static class CollectorTypes
         var type = entry.Value("type", word => Array.Find(All, one => one.Name == word), words);
         if (type is null) Array.ForEach(All, other => entry.Know(map => other.Read(name, map)));
         var options = type?.Read(name, entry) ?? new UnknownCollector(name);
-        var messages = MessageOptions.Read(entry);
+        var messages = MessageOptions.Read(entry, TimeZoneInfo.Utc);
         var every = entry.Integer("every_seconds", 1, DaySeconds, (long)options.Every.TotalSeconds);
         var behindAfter = entry.Integer("behind_after_seconds", 2 * every, 7 * DaySeconds, Math.Max(BehindAfterSecondsDefault, 3 * every));
         return options with
@@ -38,7 +38,6 @@ public static class CollectorTypes
             Type = type?.Name ?? "",
             Every = TimeSpan.FromSeconds(every),
             BehindAfter = TimeSpan.FromSeconds(behindAfter),
-            ReplaysBacklog = !entry.Has("mode"),
 
             // A record that is cut is no longer JSON, so rules would not see it.
             Messages = entry.Has("max_message_bytes") ? messages : messages with { BytesMax = MessageOptions.BytesLimitMax },

@@ -279,7 +279,7 @@ internal sealed class DomainPlan
         text.Add($"  syslog:");
         AddListener(text, "syslog-udp", "udp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
         AddListener(text, "syslog-tcp", "tcp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
-        text.Add($"    # Replayed events keep their original timestamps, so only local senders are allowed.");
+        text.Add($"    # The alarms of replayed events notify nobody, so only local senders are allowed.");
         AddListener(text, "replay", "tcp", new(LoopbackOf(node.Host), node.ReplayPort), "replay", SendersOf("127.0.0.1"));
     }
 
@@ -290,7 +290,6 @@ internal sealed class DomainPlan
         text.Add($"      address: \"{address}\"");
         text.Add($"      mode: {mode}");
         text.Add($"      max_message_bytes: 65536");
-        text.Add($"      default_timezone: \"+00:00\"   # for timestamps without a time zone");
         text.Add($"      allowed_senders: {senders}");
         if (protocol == "tcp") text.Add($"      max_connections: 1000");
     }

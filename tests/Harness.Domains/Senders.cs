@@ -41,7 +41,7 @@ internal static class Senders
     }
 
     public static IEnumerable<string> Numbered(string marker, int count, int bytes = 0) =>
-        Enumerable.Range(1, count).Select(i => $"<13>Nov 21 11:15:51 web-1 load: {marker} {i:D7}{Padding(i, bytes)}");
+        Enumerable.Range(1, count).Select(i => $"<13>1 - web-1 load - - - {marker} {i:D7}{Padding(i, bytes)}");
 
     /// <summary>Text that cannot be packed, so that it needs its full length on disks too. It is always the same.</summary>
     private static string Padding(int seed, int bytes) =>
@@ -61,5 +61,5 @@ internal static class Senders
     /// <summary>Six failed logins from one address, which raise an alarm of the included rule.</summary>
     public static IEnumerable<string> BruteForce(string address) =>
         Enumerable.Range(1, 6).Select(i =>
-            $"<38>Nov 21 11:15:5{i} web-1 sshd[{700 + i}]: Failed password for root from {address} port {40000 + i} ssh2");
+            $"<38>1 - web-1 sshd {700 + i} - - Failed password for root from {address} port {40000 + i} ssh2");
 }

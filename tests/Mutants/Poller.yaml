@@ -48,10 +48,3 @@
       find: 'if (!_records.AwaitOlder) await SaveAsync(sink, cancel);'
       replace: 'await _positions.SaveAsync(sink, cancel);'
   test: GoogleTests.Records_that_wait_for_older_ones_survive_a_failed_page_and_a_crash
-
-- name: A record that the service delivers late is replayed
-  patches:
-    - file: src/Mis.Edge.Collectors/Http/FeedPlanner.cs
-      find: 'Math.Max(position.ReadUntil, position.CheckedUntil)));'
-      replace: '0));'
-  test: OktaTests.Only_records_that_have_waited_for_the_collector_are_a_backlog

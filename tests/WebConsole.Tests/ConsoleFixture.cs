@@ -72,5 +72,5 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
     private static string[] Logins(string address, int count) =>
         [.. Enumerable.Range(40_000, count).Select(port => Line($"Failed password for root from {address} port {port} ssh2"))];
 
-    private static string Line(string message) => $"<38>Nov 21 12:00:00 web-1 sshd[77]: {message}";
+    private static string Line(string message) => $"<38>1 - web-1 sshd 77 - - {message}";
 }

@@ -97,7 +97,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
         private void Fill(FakeOrder order, TestArchive archive, string name, string address, params int[] cores)
         {
             var lines = new[] { "<i>{a|b}", "<i>{a|b}", "__proto__" }.Select(user =>
-                Encoding.UTF8.GetBytes($"<38>Nov 21 12:00:00 {name} sshd[7]: Failed password for {user} from {address} port 22 ssh2"));
+                Encoding.UTF8.GetBytes($"<38>1 - {name} sshd 7 - - Failed password for {user} from {address} port 22 ssh2"));
             var batch = Samples.Batch((DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 120) * 1_000_000_000, lines);
             archive.Add(batch);
             archive.Open.Commit(archive.Open.Next + 1);

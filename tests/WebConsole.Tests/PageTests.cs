@@ -84,11 +84,11 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     {
         await page.GetByText("Waiting for the next event").WaitForAsync();
         await Wait.UntilAsync(() => console.Replicas.Replicas.All(replica => replica.IsFollowed));
-        console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: it is new"]);
+        console.Deliver(DateTimeOffset.UtcNow, ["<38>1 - web-1 app - - - it is new"]);
         await page.GetByText("it is new").First.WaitForAsync();
         await page.GetByText("Pause", new() { Exact = true }).ClickAsync();
         await page.GetByText("Resume", new() { Exact = true }).WaitForAsync();
-        console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: it waits"]);
+        console.Deliver(DateTimeOffset.UtcNow, ["<38>1 - web-1 app - - - it waits"]);
         await page.GetByText("Paused, 1 new event").WaitForAsync();
         await Expect(page.GetByText("it waits")).ToHaveCountAsync(0);
         await page.GetByText("Resume", new() { Exact = true }).ClickAsync();
@@ -110,7 +110,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
             """,
             state);
         await Wait.UntilAsync(() => console.Replicas.Replicas.All(replica => replica.IsFollowed));
-        console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: before"]);
+        console.Deliver(DateTimeOffset.UtcNow, ["<38>1 - web-1 app - - - before"]);
         foreach (var page in (IPage[])[seen.Page, hidden.Page]) await page.GetByText("before").First.WaitForAsync();
         await SetAsync(hidden.Page, "hidden");
         await hidden.Page.GetByText("Pause", new() { Exact = true }).ClickAsync(); // The console knows it when it has answered this.
@@ -118,7 +118,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         await hidden.Page.GetByText("Pause", new() { Exact = true }).WaitForAsync();
         foreach (var text in (string[])["while away", "a moment later"]) // Both pages look again between the two.
         {
-            console.Deliver(DateTimeOffset.UtcNow, [$"<38>Nov 21 12:00:00 web-1 app: {text}"]);
+            console.Deliver(DateTimeOffset.UtcNow, [$"<38>1 - web-1 app - - - {text}"]);
             await seen.Page.GetByText(text).First.WaitForAsync();
         }
 

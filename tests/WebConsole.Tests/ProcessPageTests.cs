@@ -40,7 +40,7 @@ public sealed class ProcessPageTests() : AlarmPages()
 
     private void Send(params string[] messages)
     {
-        var lines = Encoding.UTF8.GetBytes(string.Concat(messages.Select(text => $"<86>Dec  1 09:00:00 app-1 usermod[7]: {text}\n")));
+        var lines = Encoding.UTF8.GetBytes(string.Concat(messages.Select(text => $"<86>1 - app-1 usermod 7 - - {text}\n")));
         using var log = new LogReader(new MemoryStream(lines), ParserSet.Standard.Translator, new());
         var batch = new BatchBuilder();
         while (log.Read()) batch.TryAdd(log.Draft);

@@ -44,12 +44,11 @@ public sealed class SourcePageTests(ConsoleFixture console) : IClassFixture<Cons
         await Expect(page.Locator(".unparsed")).Not.ToContainTextAsync("order");
         await open.CheckAsync("a source");
 
-        // Old lines that have just arrived count in the past, but their source is sending, as on the command line.
+        // Replayed lines that have just arrived are in the past, in every column.
         var old = Encoding.UTF8.GetBytes($"<13>1 {now.AddHours(-2).UtcDateTime:s}Z old-1 shop - - - order");
         console.Deliver(Samples.Batch(now.ToUnixTimeMilliseconds() * 1_000_000, [old], draft => draft.Flags |= EventFlags.Replayed));
         await page.GotoAsync("/sources");
-        await RowAsync(@"old-1 \w+ \d+ s \S+ \S+ 1 0.0 KiB 0 \/ min");
-        await Expect(page.GetByRole(AriaRole.Row, new() { Name = "old-1" })).ToContainTextAsync("sending");
+        await RowAsync(@"old-1 idle 2 h \S+ \S+ 1 0.0 KiB 0 \/ min");
 
         Task RowAsync(string pattern) => page.GetByRole(AriaRole.Row, new() { NameRegex = new($"^{pattern}") }).WaitForAsync();
     }

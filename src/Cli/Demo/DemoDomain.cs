@@ -109,13 +109,19 @@ internal sealed class DemoDomain
         var options = new Dictionary<string, NodeOptions>();
         foreach (var node in domain.Nodes)
         {
-            var (own, nodeErrors) = NodeOptions.Load(Path.Combine(directory, "nodes", node.Id, "node.yaml"), EdgeOptions.Read);
+            var file = Path.Combine(directory, "nodes", node.Id, "node.yaml");
+            if (request.Live) IgnoreTimestamps(file);
+            var (own, nodeErrors) = NodeOptions.Load(file, EdgeOptions.Read);
             if (own is null) return (null, nodeErrors);
             options.Add(node.Id, own);
         }
 
         return (new(directory, domain, options) { IsLive = request.Live, Listeners = listeners }, []);
     }
+
+    /// <summary>Makes the old lines of the input count at their arrival.</summary>
+    private static void IgnoreTimestamps(string nodeFile) => File.WriteAllText(nodeFile, File.ReadAllText(nodeFile)
+        .Replace("      mode: live\n", "      mode: live\n      forbidden_fields: [\"@timestamp\"]\n", StringComparison.Ordinal));
 
     private static SyslogTcpOptions Listener(NodeOptions edge, InputMode mode) =>
         EdgeOptions.Of(edge).Inputs.OfType<SyslogTcpOptions>().First(listener => listener.Messages.Mode == mode);

@@ -40,7 +40,7 @@ internal static class EdgeSourceList
     {
         var table = new TextTable(
             "LISTENER", "ADDRESS", "HOST", "APPLICATION", "FROM", "TYPE", "CONFIDENCE", "UNPARSED", "EVENTS/S", "LAST SEEN", "DROPPED",
-            "STATE");
+            "STATE", "CLOCK");
         var now = DateTimeOffset.UtcNow;
         foreach (var source in page.Sources)
         {
@@ -56,7 +56,8 @@ internal static class EdgeSourceList
                 source.EventsPerSecond.ToString("0.##", CultureInfo.InvariantCulture),
                 $"{SourceNotices.QuietFor(now - source.LastSeen)} ago",
                 source.Dropped > 0 ? source.Dropped.ToString(CultureInfo.InvariantCulture) : "",
-                source.IsSilent ? new Cell("silent", Color.Red) : source.SilentAfterSeconds is null ? "learning" : "ok");
+                source.IsSilent ? new Cell("silent", Color.Red) : source.SilentAfterSeconds is null ? "learning" : "ok",
+                SourceTotals.ClockOf(source.ClockOffsetSeconds, source.ClockZone) ?? "");
         }
 
         if (page.Sources.Count > 0) table.Print(parse);

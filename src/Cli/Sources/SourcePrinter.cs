@@ -25,7 +25,7 @@ internal static class SourcePrinter
 
     public static void PrintTable(ParseResult parse, IEnumerable<ListedSource> sources)
     {
-        var table = new TextTable([.. Columns, "quiet", "state", SourceTotals.File]);
+        var table = new TextTable([.. Columns, "quiet", "state", SourceTotals.File, "clock"]);
         foreach (var (totals, quiet, state) in sources)
         {
             var word = state is { } known ? SourceNotices.NameOf(known) : "-";
@@ -35,6 +35,7 @@ internal static class SourcePrinter
                 SourceNotices.QuietFor(quiet),
                 new(word, Output.ColourOf(word)),
                 totals[SourceTotals.File] ?? "-",
+                totals.Clock ?? "-",
             ]);
         }
 

@@ -26,8 +26,23 @@ public sealed record SourceTotals(JsonElement Row)
     /// <summary>Gets when the last one arrived.</summary>
     public DateTimeOffset LastSeen => Row.GetProperty("last_seen").GetDateTimeOffset();
 
+    /// <summary>Gets when the last one happened.</summary>
+    public DateTimeOffset LastEvent =>
+        Row.TryGetProperty("last_event", out var time) && time.ValueKind == JsonValueKind.String ? time.GetDateTimeOffset() : LastSeen;
+
+    /// <summary>Gets the error of its clock and its learned or assumed zone, in words; null if there is neither.</summary>
+    public string? Clock => ClockOf(CountOf("clock_offset_s"), this["clock_zone"]);
+
     /// <summary>Gets a column as text; null if it has no value.</summary>
     public string? this[string column] => Row.TryGetProperty(column, out var value) ? TextOf(value) : null;
+
+    /// <summary>Returns the error of a clock and its zone in words; null if there is neither.</summary>
+    public static string? ClockOf(long secondsAhead, string? zone)
+    {
+        if (secondsAhead == 0) return zone;
+        var distance = SourceNotices.QuietFor(TimeSpan.FromSeconds(Math.Min(Math.Abs((double)secondsAhead), 1e11)));
+        return $"{distance} {(secondsAhead < 0 ? "behind" : "ahead")}{(zone is null ? "" : ", ")}{zone}";
+    }
 
     /// <summary>Returns the request for a row per source.</summary>
     /// <param name="events">The request that selects the events.</param>
@@ -38,10 +53,12 @@ public sealed record SourceTotals(JsonElement Row)
         var stages = new List<string>();
         if (keys.Contains(Edge)) stages.Add($"rex field=event.id \"^(?<{Edge}>[^/]+)\"");
         if (keys.Contains(File)) stages.Add($"eval {File} = if({SourceEvents.FromFile}, labels.file, null())");
+        stages.Add("eval clock_offset = coalesce(tonumber(labels.clock_offset_s), 0)");
         stages.Add($"""
             stats values(event.dataset) as datasets, count() as events, count(event.dataset == "generic") as generic_events,
               max(event.created) as last_seen, count({SourceEvents.Unparsed}) as unparsed,
-              sum(octet_length(event.original)) as bytes
+              sum(octet_length(event.original)) as bytes, max(@timestamp) as last_event,
+              latest(clock_offset) as clock_offset_s, latest(labels.clock_zone) as clock_zone
               by {string.Join(", ", keys.Select(StageSyntax.KeepingNull))}
             """);
         var query = UserQuery.Parse($"* | {string.Join(" | ", stages)} | {then}", new(Statistics: null));
@@ -58,5 +75,7 @@ public sealed record SourceTotals(JsonElement Row)
     };
 
     private long CountOf(string column) =>
-        Row.TryGetProperty(column, out var value) && value.ValueKind == JsonValueKind.Number ? value.GetInt64() : 0;
+        Row.TryGetProperty(column, out var value) && value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number)
+            ? number
+            : 0;
 }

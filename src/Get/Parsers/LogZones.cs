@@ -12,8 +12,12 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     internal const int ForwardedHostsMax = 8;
 
     private const long Minute = 60_000_000_000;
-    private const long Day = 24 * 60 * Minute;
+    private const long Hour = 60 * Minute;
+    private const long Day = 24 * Hour;
     private const int HeaderBytesMax = 512;
+
+    [ThreadStatic]
+    private static OffsetsAround? _around; // The lookups cost as much as parsing a line.
 
     private readonly SenderZone[] _senders = [.. (senders ?? []).OrderBy(sender => sender.Rank)];
     private long? _previous;
@@ -33,6 +37,8 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     /// <summary>Gets the zones of the senders without that of the input; null if there are none.</summary>
     internal LogZones? OfSenders => _senders.Length == 0 ? null : zone is null ? this : field ??= new(null, _senders);
 
+    private LogZones? Receiver { get; init; }
+
     /// <summary>Returns the offset of a zone in minutes east of UTC at a time in nanoseconds since 1970 UTC.</summary>
     public static int OffsetMinutes(TimeZoneInfo zone, long time) =>
         (int)zone.GetUtcOffset(DateTime.UnixEpoch.AddTicks(time / 100)).TotalMinutes;
@@ -49,15 +55,25 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     }
 
     /// <summary>Returns the zone of a sender; null if the context's fixed offset applies.</summary>
-    internal TimeZoneInfo? ZoneOf(IpAddress? peer, ReadOnlySpan<byte> host)
+    internal TimeZoneInfo? ZoneOf(IpAddress? peer, ReadOnlySpan<byte> host) => OfSender(peer, host) ?? zone;
+
+    /// <summary>Returns the zone that a setting names for a sender; null if there is none.</summary>
+    public TimeZoneInfo? OfSender(IpAddress? peer, ReadOnlySpan<byte> host)
     {
         foreach (var sender in _senders)
         {
             if (sender.Matches(peer, host)) return sender.TimeZone;
         }
 
-        return zone;
+        return Receiver?.OfSender(peer, host);
     }
+
+    /// <summary>Returns these zones of an agent, with the senders of an edge's listener ahead of the agent's default.</summary>
+    internal LogZones Before(LogZones? receiver) => receiver is null ? this : new(zone, _senders) { Receiver = receiver };
+
+    /// <summary>Returns the last time at which the clocks of a zone showed what they showed at a time.</summary>
+    internal static long LastOccurrence(TimeZoneInfo zone, long time) =>
+        Occurrences(zone, time + (OffsetMinutes(zone, time) * Minute)).Second;
 
     /// <summary>Corrects the time of a finished event, which the parsers have read with the context's fixed offset.</summary>
     internal void Apply(EventDraft draft, in ReceiveContext context)
@@ -80,9 +96,15 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     /// </summary>
     private static (long First, long Second) Occurrences(TimeZoneInfo zone, long local)
     {
-        var (before, after) = (OffsetMinutes(zone, local - Day), OffsetMinutes(zone, local + Day));
+        var (hour, around) = (local / Hour, _around);
+        if (around is null || !ReferenceEquals(around.Zone, zone) || around.Hour != hour)
+            _around = around = new(zone, hour, OffsetMinutes(zone, (hour * Hour) - Day), OffsetMinutes(zone, (hour * Hour) + Day));
+        var (before, after) = (around.Before, around.After);
         var (early, late) = (local - (before * Minute), local - (after * Minute));
         if (before == after || OffsetMinutes(zone, late) != after) return (early, early);
         return (OffsetMinutes(zone, early) == before ? early : late, late);
     }
+
+    /// <summary>The offsets of a zone a day before and after an hour.</summary>
+    private sealed record OffsetsAround(TimeZoneInfo Zone, long Hour, int Before, int After);
 }

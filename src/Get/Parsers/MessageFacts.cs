@@ -46,9 +46,6 @@ public sealed record MessageFacts
     /// </summary>
     public long? WrittenUntil { get; init; }
 
-    /// <summary>Gets whether a collector has fetched it long after it appeared. It is then replayed, whatever the input's mode.</summary>
-    public bool IsBacklog { get; init; }
-
     /// <summary>Gets the years of its log, which only the reader of the message may use; null if the first one is not known.</summary>
     public LogYears? Years { get; init; }
 

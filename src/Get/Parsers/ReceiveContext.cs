@@ -60,8 +60,14 @@ public readonly record struct ReceiveContext
         : (Known?.WrittenUntil ?? (Replay ? ReceivedWallNanoseconds : null)) is { } end ? end + DayNanoseconds - HalfYearNanoseconds
             : ReceivedWallNanoseconds;
 
-    /// <summary>Gets whether the line's time is the event time, because the input is in mode replay or brings a backlog.</summary>
-    public bool Replay { get => field || Known is { IsBacklog: true }; init; }
+    /// <summary>Gets whether the message is an administrator's import, because the input is in mode replay.</summary>
+    public bool Replay { get; init; }
+
+    /// <summary>Gets whether the default zone is only that of the reading machine, so that live lines can show another.</summary>
+    public bool IsZoneAssumed { get; init; }
+
+    /// <summary>Gets whether a collector fetched the message from an authenticated service, whose clock is never corrected.</summary>
+    public bool IsOfService { get; init; }
 
     /// <summary>Gets whether the time of the event is adjusted later, by the machine that has the <see cref="Zones"/>.</summary>
     public bool DefersTime { get; init; }

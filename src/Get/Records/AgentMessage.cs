@@ -21,6 +21,9 @@ public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes =
     /// <summary>Gets the zones that replace <see cref="OffsetMinutes"/> at an edge that knows them; null if there are none.</summary>
     public LogZones? Zones { get; init; }
 
+    /// <summary>Gets whether no setting names the zone, so that it is that of the agent's machine.</summary>
+    public bool IsZoneAssumed { get; init; }
+
     /// <summary>Gets the values of a loss or an alert of the agent; null for the message of an input.</summary>
     public IReadOnlyList<MessageLabel>? Report { get; init; }
 
@@ -30,7 +33,9 @@ public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes =
     {
         Known = Facts,
         DefaultOffsetMinutes = (short)OffsetMinutes,
-        Zones = Zones ?? (OffsetMinutes == 0 ? receiver.Zones?.OfSenders : null), // The agent's own setting takes precedence.
+        Zones = IsZoneAssumed ? Zones?.Before(receiver.Zones?.OfSenders) ?? receiver.Zones?.OfSenders
+            : Zones ?? (OffsetMinutes == 0 ? receiver.Zones?.OfSenders : null), // The agent's own setting takes precedence.
+        IsZoneAssumed = IsZoneAssumed,
         ReceivedWallNanoseconds = ReadAt ?? receiver.ReceivedWallNanoseconds, // The time in the queue must not change an assumed year.
     };
 }
@@ -165,6 +170,7 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("app"u8)) facts = facts with { App = value };
             else if (reader.Name.SequenceEqual("procid"u8)) facts = facts with { ProcId = value };
             else if (reader.Name.SequenceEqual("cut"u8)) read = read with { IsCut = true };
+            else if (reader.Name.SequenceEqual("local"u8)) read = read with { IsZoneAssumed = true };
             else if (reader.Name.SequenceEqual("offset"u8)) read = read with { OffsetMinutes = Offset(value) };
             else if (reader.Name.SequenceEqual("zone"u8)) zone = TimeZones.Find(Encoding.Latin1.GetString(value));
             else if (reader.Name.SequenceEqual("hostzone"u8) && (hostZones ??= []).Count < LogZones.ForwardedHostsMax)
@@ -223,6 +229,7 @@ public static class AgentMessage
         // The header has the time of reading, which a time in the text replaces.
         if (known is { Facts.Time: null, ReadAt: not null }) WriteParameter(to, "time"u8, "read"u8);
         if (known.Facts.WrittenUntil is { } written) WriteParameter(to, "written"u8, written);
+        if (known.IsZoneAssumed) WriteParameter(to, "local"u8, "1"u8);
         if (known.OffsetMinutes != 0) WriteParameter(to, "offset"u8, known.OffsetMinutes);
         if (known.Zones?.Zone is { } zone) WriteParameter(to, "zone"u8, Encoding.ASCII.GetBytes(zone.Id));
         foreach (var host in known.Zones?.Senders ?? [])

@@ -5,7 +5,29 @@ namespace Massif.Get.Sources;
 /// <summary>What the next run of an edge has to know of its sources. All times are in nanoseconds.</summary>
 /// <param name="Inputs">The inputs.</param>
 /// <param name="Sources">The sources that have a rhythm; of each sender, the one that has been idle longest first.</param>
-public sealed record SavedSources(IReadOnlyList<SavedInput> Inputs, IReadOnlyList<SavedSource> Sources);
+public sealed record SavedSources(IReadOnlyList<SavedInput> Inputs, IReadOnlyList<SavedSource> Sources)
+{
+    /// <summary>Gets the zones that were learned. Releases up to 0.4.0 omit and ignore them.</summary>
+    public IReadOnlyList<SavedZone> Zones { get; init; } = [];
+}
+
+/// <summary>The learned time zone of a host.</summary>
+/// <param name="Input">The name of its input.</param>
+/// <param name="Address">The address of the sender; empty if there is none.</param>
+/// <param name="Origin">The file or unit.</param>
+/// <param name="Host">The host.</param>
+/// <param name="Sender">The sender behind an agent, or the subject of its certificate.</param>
+/// <param name="Minutes">The zone in minutes east of UTC.</param>
+/// <param name="LastSeen">The trusted time of its last line.</param>
+public sealed record SavedZone(string Input, string Address, byte[] Origin, byte[] Host, byte[] Sender, int Minutes, long LastSeen)
+{
+    internal static SavedZone Of(string input, in SourceKey key, int minutes, long lastSeen) => new(
+        input, key.Address == default ? "" : key.Address.ToString(), [.. key.Origin], [.. key.Host], [.. key.Application], minutes,
+        lastSeen);
+
+    internal SourceKey KeyOf(int input) =>
+        new(input, IpAddress.TryParse(Address, out var address) ? address : default, Origin, Host, Sender);
+}
 
 /// <summary>What is known of an input.</summary>
 /// <param name="Name">Its name.</param>

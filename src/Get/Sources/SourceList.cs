@@ -14,8 +14,8 @@ public sealed class SourceList
     /// <summary>Most sources.</summary>
     public const int SourcesMax = 10_000;
 
-    /// <summary>Most memory of a source in bytes, with its name, its sender and its samples.</summary>
-    public const int SourceBytes = 1_536 + Source.SampleBytesMax;
+    /// <summary>Most memory of a source in bytes, with its name, its sender, its samples and a clock.</summary>
+    public const int SourceBytes = 1_536 + Source.SampleBytesMax + SourceClocks.ClockBytes;
 
     /// <summary>A source that has been idle for so long is removed: 7 days.</summary>
     public const long IdleMax = 7 * SourceRhythm.LimitMax;
@@ -38,9 +38,12 @@ public sealed class SourceList
     /// <param name="limit">Most sources.</param>
     public SourceList(IEnumerable<(string Name, bool IsLive)> inputs, int limit = SourcesMax)
     {
-        _limit = limit;
+        (_limit, Clocks) = (limit, new(limit));
         _inputs = [.. inputs.Select(input => new InputActivity(input.Name, input.IsLive))];
     }
+
+    /// <summary>Gets the clocks of their hosts.</summary>
+    public SourceClocks Clocks { get; }
 
     /// <summary>Gets how many there are.</summary>
     public int Count => _byHash.Count;
@@ -60,6 +63,9 @@ public sealed class SourceList
         if (number == _inputs.Length) _inputs = [.. _inputs, new(name, isLive)];
         _inputs[number].IsLive = isLive;
     }
+
+    /// <summary>Returns the name of an input.</summary>
+    public string InputName(int number) => _inputs[number].Name;
 
     /// <summary>Adds a line to its source, and returns the source.</summary>
     /// <param name="key">The name of the source.</param>
@@ -97,6 +103,7 @@ public sealed class SourceList
         }
 
         foreach (var idle in All.Where(source => trusted - source.LastSeen > IdleMax).ToList()) Remove(idle);
+        Clocks.RemoveIdle(trusted - IdleMax);
         IReadOnlyList<SourceChange> changes = [.. Together(silent), .. Together(_back)];
         _back.Clear();
         return changes;
@@ -119,6 +126,7 @@ public sealed class SourceList
     public void RemoveNames(long since)
     {
         _last = null;
+        Clocks.RemoveIdle(since);
         foreach (var source in All.Where(source => source.LastSeen <= since).ToList())
             Rename(source, new(source.Name.Input, default, "(name removed by an erasure)"u8, [], []), isUnnamed: true);
     }
@@ -127,7 +135,10 @@ public sealed class SourceList
     public SavedSources Save(long now) => new(
         [.. _inputs.Select(input => new SavedInput(
             input.Name, input.HeardAt is { } heard ? now - heard : null, input.LastSeen, input.Rhythm, input.WasReported))],
-        [.. _known.All.Where(source => !source.IsUnnamed).Select(source => SavedSource.Of(source))]);
+        [.. _known.All.Where(source => !source.IsUnnamed).Select(source => SavedSource.Of(source))])
+    {
+        Zones = [.. Clocks.Zones.Select(zone => SavedZone.Of(InputName(zone.Host.Input), zone.Host.Key, zone.Minutes, zone.LastSeen))],
+    };
 
     /// <summary>Continues where the last run ended. The time between was no silence of the sources.</summary>
     /// <remarks>Inputs that no longer exist are left out with their sources.</remarks>
@@ -138,6 +149,12 @@ public sealed class SourceList
             if (Array.Find(_inputs, input => input.Name == one.Name) is not { } input) continue;
             input.HeardAt = now - one.Pause;
             (input.LastSeen, input.Rhythm, input.WasReported) = (one.LastSeen, one.Rhythm, one.WasReported);
+        }
+
+        foreach (var zone in saved.Zones)
+        {
+            if (Array.FindIndex(_inputs, input => input.Name == zone.Input) is >= 0 and var number)
+                Clocks.Restore(zone.KeyOf(number), zone.Minutes, zone.LastSeen);
         }
 
         foreach (var one in saved.Sources)

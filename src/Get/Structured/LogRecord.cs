@@ -53,7 +53,8 @@ internal static class LogRecord
         var found = level.IsMade ? severity : isJson && !hasLevelName ? ImpliedLevel(fields) : null;
         draft.Severity = found ?? draft.Severity;
         if (text.IsMade) SetMessage(fields, text.Index, draft);
-        if (time.IsMade && !TrySetTime(WithFraction(claimed, fields, time), fields.Value(time.Index), time.Name.IsVague, context, draft))
+        if (time.IsMade
+            && !TrySetTime(WithFraction(claimed, fields, time), fields.Value(time.Index), time.Name.IsVague, context, draft, isJson))
             time = default;
         if (TrySet(EventField.Host, fields, host, draft)) draft.Flags &= ~EventFlags.NoHost;
         else host = default;
@@ -94,13 +95,19 @@ internal static class LogRecord
     }
 
     /// <summary>Sets a line's own time, and returns whether the event has it.</summary>
-    /// <remarks>It replaces that of a header or wrapper only if it is unambiguous, and never one that the input knows.</remarks>
-    public static bool TrySetTime(StatedTime time, ReadOnlySpan<byte> text, bool isVague, in ReceiveContext context, EventDraft draft)
+    /// <remarks>
+    /// It replaces that of a header or wrapper only if it is unambiguous, and never one that the input knows. Outside JSON, it can be part
+    /// of a visitor's text, so it only refines the time of a header.
+    /// </remarks>
+    public static bool TrySetTime(
+        StatedTime time, ReadOnlySpan<byte> text, bool isVague, in ReceiveContext context, EventDraft draft, bool isJson = false)
     {
         const EventFlags OfHeader = EventFlags.NoTimestamp | EventFlags.TimeZoneName;
         if (time.Nanoseconds is null) return false;
         var isLocal = (time.Flags & EventFlags.TimeZoneAssumed) != 0;
         if (draft.Time is not null && (isLocal || isVague || context.Known?.Time is not null)) return draft.Time == time.Nanoseconds;
+        var hasHeader = !isJson && draft is { Time: not null, Parser: EventParser.Rfc3164 or EventParser.Rfc5424 or EventParser.Cisco };
+        if (hasHeader && Int128.Abs((Int128)time.Nanoseconds.Value - draft.Time!.Value) > EventTimes.AheadMax) return false;
         (draft.Time, draft.Flags) = (time.Nanoseconds, draft.Flags & ~OfHeader);
         if (isLocal || draft.Has(EventField.TimestampText) || (time.Flags & EventFlags.TimeZoneName) != 0) time.Set(text, draft);
         return true;

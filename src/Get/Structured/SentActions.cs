@@ -13,7 +13,7 @@ internal static class SentActions
         EventActions.Loss, EventActions.ClockStepped, EventActions.ClockSkewed, EventActions.ClockRecovered, EventActions.SourceSilent,
         EventActions.SourceBack, EventActions.AgentDown, EventActions.ParserFailed, EventActions.PairChanged, EventActions.PathModeChanged,
         EventActions.PathBlamed, EventActions.BlockingChanged, EventActions.StatusReported, EventActions.AgentBack,
-    }.Select(word => word.Text).ToHashSet(StringComparer.Ordinal);
+    }.Select(word => word.Text).Append("source_clock_wrong").ToHashSet(StringComparer.Ordinal);
 
     // Probes cache their choices by the identity of a word. Threads that race store equal or unrelated words, which is harmless.
     private static readonly EventWord?[] Recent = new EventWord?[4096];

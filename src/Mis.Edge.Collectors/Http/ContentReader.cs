@@ -40,7 +40,7 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
             return;
         }
 
-        var content = new DeferredContent(link, created, item.IsBacklog);
+        var content = new DeferredContent(link, created);
         if (await TryFetchAsync(content, sink, cancel) is not { } failure) return;
         Defer(content, failure);
         if (_position.Deferred.Count > DeferredMax) MakeRoom(failure, sink);
@@ -97,7 +97,7 @@ internal sealed class ContentReader(FeedOptions feed, ServiceClient client, Poll
         foreach (var record in items)
         {
             var id = RecordId.Of(record, _content.RecordIds);
-            if (!_position.ContentRecords.Contains(id)) await records.AddAsync(new(record, id, content.IsBacklog), sink, cancel);
+            if (!_position.ContentRecords.Contains(id)) await records.AddAsync(new(record, id), sink, cancel);
             positions.Remember(_position.ContentRecords, id, content.Created);
         }
 

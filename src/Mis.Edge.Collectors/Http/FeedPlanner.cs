@@ -84,10 +84,6 @@ internal sealed partial class FeedPlanner(FeedOptions feed, FeedPosition positio
         return true;
     }
 
-    /// <summary>Returns how long a new item with this time may have waited. However old, it appeared after the last look.</summary>
-    public TimeSpan WaitOf(long? time, long now) =>
-        TimeSpan.FromSeconds(now - Math.Max(Math.Min(time ?? 0, now), Math.Max(position.ReadUntil, position.CheckedUntil)));
-
     /// <summary>Returns that a pass cannot look back as far as it should; null if it can.</summary>
     public string? DescribeShortened(FeedPass pass) =>
         feed.HasCursor || !pass.LooksBackFully || position.Items.CompleteSince <= Math.Max(0, position.CheckedUntil - _lookBack)

@@ -38,6 +38,5 @@ internal sealed record FeedPass(string Link, long Since, long Until, bool LooksB
 /// <summary>Content that is requested again until the service has deleted it.</summary>
 /// <param name="Link">Its URL.</param>
 /// <param name="Created">When the service made it.</param>
-/// <param name="IsBacklog">Whether it was part of a backlog when it was listed.</param>
 /// <param name="Misses">How often the service has said that it does not exist.</param>
-internal sealed record DeferredContent(string Link, long Created, bool IsBacklog, int Misses = 0);
+internal sealed record DeferredContent(string Link, long Created, int Misses = 0);

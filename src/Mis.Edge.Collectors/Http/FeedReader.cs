@@ -169,7 +169,7 @@ internal sealed class FeedReader
 
             // An ID is kept as long as a request can return it, even if the record's own time says otherwise.
             var keptFrom = _feed.HasCursor ? _client.Clock.Now : time >= pass.Since && time <= pass.Until ? time.Value : pass.Until;
-            var found = new FoundRecord(item, id, _options.IsBacklog(_planner.WaitOf(time, _client.Clock.Now)));
+            var found = new FoundRecord(item, id);
             if (!_position.Items.Contains(id))
                 await (_content is null ? _records.AddAsync(found, sink, cancel) : _content.ReadAsync(found, keptFrom, sink, cancel));
             _positions.Remember(_position.Items, id, keptFrom);

@@ -55,15 +55,13 @@ internal sealed class FeedRecords(PollerOptions options, FeedOptions feed)
     private async Task PassOnAsync(FoundRecord record, ICollectorSink sink, CancellationToken cancel)
     {
         var origin = SourceMark.OriginOf(options.Name, $"{feed.Name}/{record.Id.Digest}");
-        var facts = record.IsBacklog ? _facts with { IsBacklog = true } : _facts;
         var number = 0;
         foreach (var part in JsonSlices.Split(record.Text, feed.SplitAt, options.Messages.BytesMax))
-            await sink.AddAsync(part, new(origin, ++number), facts, cancel);
+            await sink.AddAsync(part, new(origin, ++number), _facts, cancel);
     }
 }
 
 /// <summary>A record that is new to the collector.</summary>
 /// <param name="Text">Its JSON.</param>
 /// <param name="Id">Its identity.</param>
-/// <param name="IsBacklog">As in <see cref="MessageFacts.IsBacklog"/>.</param>
-internal readonly record struct FoundRecord(ReadOnlyMemory<byte> Text, RecordId Id, bool IsBacklog);
+internal readonly record struct FoundRecord(ReadOnlyMemory<byte> Text, RecordId Id);

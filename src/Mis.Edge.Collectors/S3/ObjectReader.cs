@@ -24,7 +24,7 @@ internal sealed record ObjectName(string Key, string Tag)
 }
 
 /// <summary>Passes the records of objects to the edge, each with its number in its object as its mark.</summary>
-internal sealed class ObjectReader(S3CollectorOptions options, AwsConnection connection, TimeProvider time)
+internal sealed class ObjectReader(S3CollectorOptions options, AwsConnection connection)
 {
     /// <summary>Returns whether a failure may concern only one object, such as one with another KMS key.</summary>
     public static bool MayConcernOneObject(CollectorException failure) =>
@@ -58,8 +58,7 @@ internal sealed class ObjectReader(S3CollectorOptions options, AwsConnection con
     private async Task PassOnAsync(ObjectName name, ObjectStream content, ICollectorSink sink, CancellationToken cancel)
     {
         var origin = SourceMark.OriginOf(options.Name, $"{options.Bucket}/{name.Key}\n{content.Tag}");
-        var isBacklog = content.Written is { } written && options.IsBacklog(time.GetUtcNow() - written);
-        var facts = new MessageFacts { MayHaveHeader = true, Origin = Encoding.UTF8.GetBytes(UrlOf(name)), IsBacklog = isBacklog };
+        var facts = new MessageFacts { MayHaveHeader = true, Origin = Encoding.UTF8.GetBytes(UrlOf(name)) };
         using var records = new ObjectRecords(content, options.Messages.BytesMax, options.ObjectBytesMax);
         var number = 0L;
         while (!records.HasEnded)

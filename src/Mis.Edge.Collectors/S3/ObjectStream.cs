@@ -21,9 +21,6 @@ internal sealed class ObjectStream(AwsConnection connection, string bucket, stri
     /// <summary>Gets the entity tag of the version, without quotes.</summary>
     public string Tag => _quotedTag?.Trim('"') ?? "";
 
-    /// <summary>Gets when the version was written; null if the store does not say.</summary>
-    public DateTimeOffset? Written => _response?.LastModified?.ToUniversalTime();
-
     /// <summary>Begins the download.</summary>
     /// <exception cref="ObjectGoneException">The object is deleted or archived.</exception>
     /// <exception cref="CollectorException">The store cannot be used, or refuses.</exception>

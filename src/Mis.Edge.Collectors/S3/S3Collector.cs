@@ -22,7 +22,7 @@ internal sealed class S3Collector(S3CollectorOptions options, TimeProvider time)
     private IObjectFinder Start()
     {
         _connection = new(options, Environment.GetEnvironmentVariable);
-        var reader = new ObjectReader(options, _connection, time);
+        var reader = new ObjectReader(options, _connection);
         return options.QueueUrl is null
             ? new BucketLister(options, _connection, reader, time)
             : new QueueReader(options, new(_connection, options.QueueUrl), reader, time);
@@ -33,7 +33,7 @@ internal sealed class S3Collector(S3CollectorOptions options, TimeProvider time)
         _connection = new(options, name => ShellVariables.Contains(name) ? null : Environment.GetEnvironmentVariable(name));
         if (options.CredentialFiles is null && Array.Find(ShellVariables, IsSet) is { } ignored)
             sink.ReportGap($"{ignored} of this shell is ignored, because the edge will not have it. Trying {_connection.IdentitySource}");
-        var reader = new ObjectReader(options, _connection, time);
+        var reader = new ObjectReader(options, _connection);
         if (options.QueueUrl is not null) await QueueTrial.RunAsync(options, new(_connection, options.QueueUrl), reader, sink, cancel);
         return new BucketLister(options, _connection, reader, time);
 

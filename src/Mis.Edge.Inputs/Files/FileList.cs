@@ -183,7 +183,6 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         if (!isFirst && !mayBeCopy) ContinueOther(file, status);
         else if ((mayBeCopy || options.From == FirstRead.End) && TryOpen(file, path))
             file.Position = FilePosition.At(file.Handle!, status.Length);
-        if (isOld && isFirst) file.Facts = file.Facts! with { IsBacklog = true }; // Else months of failed logins would count as one attack.
         file.Dispose(); // There can be many. It is opened again for reading.
         _files.Add(file.Identity, file);
         return file;

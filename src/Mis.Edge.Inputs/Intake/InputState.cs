@@ -84,6 +84,8 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
     {
         DefaultOffsetMinutes = (short)options.Messages.DefaultTimezoneMinutes,
         Zones = options.Messages.Zones,
+        IsZoneAssumed = options.Messages.IsZoneAssumed,
+        IsOfService = options is CollectorOptions,
         Forbidden = options.Messages.Forbidden,
         PeerAddress = AddressOf(peer),
         PeerPort = (ushort)(peer?.Port ?? 0),

@@ -19,21 +19,11 @@ public abstract record CollectorOptions(string Name) : InputOptions(Name)
     /// <summary>Gets how long the collector may fail to reach the newest record before that is reported.</summary>
     public TimeSpan BehindAfter { get; init; } = TimeSpan.FromMinutes(15);
 
-    /// <summary>Gets whether a backlog is replayed. The key <c>mode</c> turns that off, and sets the mode of all records.</summary>
-    public bool ReplaysBacklog { get; init; } = true;
-
     /// <summary>Gets the most memory, in bytes, that the service can make the collector use.</summary>
     public abstract long MemoryBytes { get; }
 
     /// <inheritdoc />
     public override bool HasMarks => true;
-
-    /// <summary>Returns whether a record that has waited so long at the service is replayed.</summary>
-    /// <remarks>
-    /// Live, a backlog would fall into one window of a rule. But replayed alarms notify nobody by default, and block nothing, so records
-    /// that the collector fetches in time stay live.
-    /// </remarks>
-    public bool IsBacklog(TimeSpan waited) => ReplaysBacklog && waited > BehindAfter;
 
     /// <summary>Returns whether secrets may be sent to an address.</summary>
     public static bool IsSafe(Uri url)

@@ -5,13 +5,13 @@ using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Mis.Edge.Settings;
 
-/// <summary>Which clock determines the time of an event.</summary>
+/// <summary>The kind of lines that an input reads.</summary>
 public enum InputMode : byte
 {
-    /// <summary>The trusted clock of the edge. A live source cannot choose the time of its events.</summary>
+    /// <summary>The lines of running sources, however late they are.</summary>
     Live,
 
-    /// <summary>The time in the line. The event is flagged as replayed.</summary>
+    /// <summary>An administrator's import of old logs. The events are flagged as replayed, and their times are never corrected.</summary>
     Replay,
 }
 
@@ -25,7 +25,7 @@ public sealed record MessageOptions
     private const int YearMin = 1970; // As for years in lines.
     private const int YearMax = 2199;
 
-    /// <summary>Gets which clock determines the time.</summary>
+    /// <summary>Gets the kind of lines.</summary>
     public InputMode Mode { get; init; }
 
     /// <summary>Gets the largest message in bytes; longer messages are cut and flagged. Default 64 KiB.</summary>
@@ -37,6 +37,9 @@ public sealed record MessageOptions
     /// <summary>Gets the named zone and the zones of senders, which replace that offset; null if there are none.</summary>
     public LogZones? Zones { get; init; }
 
+    /// <summary>Gets whether no setting names the input's zone, so that it is that of this machine.</summary>
+    public bool IsZoneAssumed { get; init; }
+
     /// <summary>Gets the year of the first line of each connection or file, if it has none; null if the edge assumes it.</summary>
     public int? Year { get; init; }
 
@@ -44,10 +47,14 @@ public sealed record MessageOptions
     public ForbiddenFields Forbidden { get; init; }
 
     /// <summary>Reads the optional keys that all inputs have.</summary>
-    public static MessageOptions Read(YamlMap map)
+    /// <param name="map">The entry of the input.</param>
+    /// <param name="usual">The zone of its lines unless a key names one; null for that of this machine.</param>
+    public static MessageOptions Read(YamlMap map, TimeZoneInfo? usual = null)
     {
-        var zone = map.Value("default_timezone", TimeZones.Find, TimeZones.AllowedHere, required: false) ?? TimeZoneInfo.Utc;
-        var named = zone == TimeZoneInfo.Utc || TimeZones.OffsetOf(zone.Id) is not null ? null : zone;
+        var set = map.Value("default_timezone", TimeZones.Find, TimeZones.AllowedHere, required: false) ?? usual;
+        var zone = set ?? TimeZoneInfo.Local;
+        var isFixed = set is null ? zone.GetAdjustmentRules() is [] : zone == TimeZoneInfo.Utc || TimeZones.OffsetOf(zone.Id) is not null;
+        var named = isFixed ? null : zone;
         var senders = map.Map("timezones", required: false) is { } entries ? ReadSenderZones(entries) : [];
         return new()
         {
@@ -55,6 +62,7 @@ public sealed record MessageOptions
             BytesMax = (int)map.Integer("max_message_bytes", 480, BytesLimitMax, 64 * 1024), // The minimum is that of RFC 5424 section 6.1.
             DefaultTimezoneMinutes = (int)zone.BaseUtcOffset.TotalMinutes,
             Zones = named is null && senders.Count == 0 ? null : new(named, senders),
+            IsZoneAssumed = set is null,
             Forbidden = ReadForbidden(map),
         };
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Massif.Mis.Edge.Sources;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.AccessPoints;
@@ -8,7 +9,8 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// Probes have state, so one thread at a time runs them: a worker, or the host if the worker is late. The host uses the probes
 /// in other ways only while no bundle is here.
 /// </remarks>
-public sealed class BundleProbes
+/// <param name="sources">Decide the times of the events, which the probes need.</param>
+public sealed class BundleProbes(SourceWatch sources)
 {
     private readonly ConcurrentQueue<MessageBundle> _waiting = []; // The number of bundles limits it.
     private readonly Lock _running = new();
@@ -36,6 +38,14 @@ public sealed class BundleProbes
     /// <summary>Adds a bundle that has all of its events. Earlier events must have been added or seen already.</summary>
     internal void Add(MessageBundle bundle)
     {
+        for (var number = 0; number < bundle.Count; number++)
+        {
+            ref readonly var receipt = ref bundle.ReceiptOf(bundle[number]);
+            var parsed = bundle.EventOf(number)!;
+            var timed = sources.DecideTime(receipt.Tenant.Sources, parsed, receipt.Input, receipt.Context);
+            if (timed != parsed) bundle.Replace(number, timed.Copy());
+        }
+
         bundle.IsForProbes = true;
         _waiting.Enqueue(bundle);
     }

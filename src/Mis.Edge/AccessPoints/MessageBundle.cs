@@ -61,7 +61,8 @@ public sealed class MessageBundle
     internal const int FactBytesMax = 128 * 1024;
 
     /// <summary>Memory of a bundle in bytes.</summary>
-    internal const int MemoryBytes = TextBytesMax + FactBytesMax + EventBytesMax + (MessagesMax * (EncodedEvents.PlaceBytes + 256));
+    internal const int MemoryBytes =
+        TextBytesMax + FactBytesMax + (2 * EventBytesMax) + (MessagesMax * ((2 * EncodedEvents.PlaceBytes) + 384));
 
     private const int EventBytesMax = 128 * 1024;
 
@@ -70,6 +71,7 @@ public sealed class MessageBundle
     private readonly Receipt[] _receipts = new Receipt[MessagesMax];
     private readonly EncodedEvents _events;
     private readonly bool[] _hasEvent = new bool[MessagesMax];
+    private readonly EncodedEvent?[] _replaced = new EncodedEvent?[MessagesMax];
     private int _textUsed;
     private int _factsUsed;
     private int _receiptsUsed;
@@ -141,6 +143,7 @@ public sealed class MessageBundle
         Invariant.Holds(IsFree);
         Array.Clear(_receipts, 0, _receiptsUsed);
         _events.Clear();
+        Array.Clear(_replaced, 0, Count);
         (Translator, Count, _textUsed, _factsUsed, _receiptsUsed) = (EventTranslator.Standard, 0, 0, 0, 0);
     }
 
@@ -168,7 +171,10 @@ public sealed class MessageBundle
     internal void TakeBack() => _isTakenBack = true;
 
     /// <summary>Returns the event of a message below <see cref="ParsedCount"/>; null if it was left to the host.</summary>
-    internal EncodedEvent? EventOf(int number) => _hasEvent[number] ? _events[number] : null;
+    internal EncodedEvent? EventOf(int number) => _replaced[number] ?? (_hasEvent[number] ? _events[number] : null);
+
+    /// <summary>Replaces an event with a copy whose time the host has decided.</summary>
+    internal void Replace(int number, EncodedEvent copy) => _replaced[number] = copy;
 
     /// <summary>Stores the event of a message; null leaves the message to the host. False if there is no room for more.</summary>
     internal bool SetEvent(int number, EventDraft? draft)

@@ -15,7 +15,7 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     public const string Path = "/sources";
 
     /// <summary>Most bytes of a source in an answer, when each byte of its name needs an escape.</summary>
-    public const int SourceBytes = (6 * ((2 * SourceKey.TextBytesMax) + SourceKey.ApplicationBytesMax)) + 640;
+    public const int SourceBytes = (6 * ((2 * SourceKey.TextBytesMax) + SourceKey.ApplicationBytesMax)) + 720;
 
     /// <summary>The maximum number of sources with samples in a response.</summary>
     public const int SampledSourcesMax = 1_000;
@@ -38,10 +38,14 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     public static SourcePage Of(SourceWatch watch, Instant now, SamplesWithheld? withheld = SamplesWithheld.NoAccess)
     {
         var (entries, sampled) = (new List<SourceEntry>(), 0);
-        var all = watch.Tenants.SelectMany(tenant => tenant.List.All, (tenant, source) => (tenant.Tenant, Source: source));
-        foreach (var (tenant, source) in all.OrderByDescending(one => one.Source.LastSeen))
+        var all =
+            from tenant in watch.Tenants
+            let clockOf = tenant.List.Clocks.Describe()
+            from source in tenant.List.All
+            select (tenant.Tenant, Source: source, Clock: clockOf(source.Name));
+        foreach (var (tenant, source, (offset, zone)) in all.OrderByDescending(one => one.Source.LastSeen))
         {
-            var entry = SourceEntry.Of(source, now.Nanoseconds) with { Tenant = tenant };
+            var entry = SourceEntry.Of(source, now.Nanoseconds) with { Tenant = tenant, ClockOffsetSeconds = offset, ClockZone = zone };
             if (entry.Unparsed > 0)
             {
                 // Samples are taken before the pipeline, so any of them may be a line that was dropped.
@@ -100,6 +104,12 @@ public sealed record SourceEntry(
     /// <summary>Gets its tenant at a shared edge; null for the owner of the edge.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Tenant { get; init; }
+
+    /// <summary>Gets how far its clock is ahead; negative if it is behind, and 0 unless its times are corrected.</summary>
+    public long ClockOffsetSeconds { get; init; }
+
+    /// <summary>Gets its learned or assumed zone, such as <c>+09:00 learned</c>; null if the zone is certain.</summary>
+    public string? ClockZone { get; init; }
 
     /// <summary>Gets the number of lines that no parser understood since the edge started.</summary>
     public long Unparsed { get; init; }

@@ -16,6 +16,9 @@ internal sealed record SourceReport(string? Tenant, EventWord Action, string Mes
     private const long Second = 1_000_000_000;
 
     private static readonly EventWord SourceUnparsed = EventWord.Of("source_unparsed");
+    private static readonly EventWord SourceClockWrong = EventWord.Of("source_clock_wrong");
+
+    private (string Input, ClockReport Report)? Clock { get; init; }
 
     private UnparsedJump? Jump { get; init; }
 
@@ -42,6 +45,16 @@ internal sealed record SourceReport(string? Tenant, EventWord Action, string Mes
         return new(tenant, SourceUnparsed, message) { Jump = jump };
     }
 
+    public static SourceReport Of(string? tenant, string input, ClockReport clock)
+    {
+        var key = clock.Host.Key;
+        var who = $"{NameOf(new SourceKey(key.Input, key.Address, key.Origin, key.Host, []))} of listener {input}";
+        var fault = clock.OffsetSeconds is { } seconds
+            ? $"is {Text(Math.Abs(seconds) * Second)} {(seconds < 0 ? "behind" : "ahead")}"
+            : "shows an impossible date";
+        return new(tenant, SourceClockWrong, $"{who}{AndOthers(clock.Others)}: its clock {fault}") { Clock = (input, clock) };
+    }
+
     public static SourceReport Of(ParserReport parser)
     {
         var leftOut = parser.WasLeftOut ? ". It was disabled for up to a minute for a sender that caused too many failures" : "";
@@ -57,6 +70,14 @@ internal sealed record SourceReport(string? Tenant, EventWord Action, string Mes
         {
             draft.AddAttribute("parser"u8, parser.Parser.Utf8);
             draft.AddAttribute("lines"u8, parser.Lines);
+        }
+
+        if (Clock is var (input, clock))
+        {
+            draft.AddAttribute("listener"u8, Encoding.UTF8.GetBytes(input));
+            if (clock.OffsetSeconds is { } seconds) draft.AddAttribute("clock_offset_s"u8, seconds);
+            draft.AddAttribute("other_sources"u8, clock.Others);
+            AddHost(draft, clock.Host.Key);
         }
 
         if (Jump is { } jump)
@@ -81,17 +102,23 @@ internal sealed record SourceReport(string? Tenant, EventWord Action, string Mes
     public static void AddName(EventDraft draft, Source source)
     {
         var key = source.Name.Key;
-        if (!key.Host.IsEmpty) draft.SetText(EventField.Host, key.Host); // Rules count by it.
-        if (key.Address != default) draft.SetAddress(EventField.PeerAddress, key.Address);
+        AddHost(draft, key);
         if (!key.Application.IsEmpty) draft.AddAttribute("application"u8, key.Application);
         if (!key.Origin.IsEmpty) draft.AddAttribute("origin"u8, key.Origin);
         draft.AddAttribute("source_dataset"u8, source.Dataset.Utf8);
     }
 
     /// <summary>Returns who a source is, in words.</summary>
-    public static string NameOf(Source source)
+    public static string NameOf(Source source) => NameOf(source.Name.Key);
+
+    private static void AddHost(EventDraft draft, in SourceKey key)
     {
-        var key = source.Name.Key;
+        if (!key.Host.IsEmpty) draft.SetText(EventField.Host, key.Host); // Rules count by it.
+        if (key.Address != default) draft.SetAddress(EventField.PeerAddress, key.Address);
+    }
+
+    private static string NameOf(in SourceKey key)
+    {
         var host = EventText.Printable(key.Host);
         var address = key.Address == default ? EventText.Printable(key.Origin) : key.Address.ToString();
         var where = (host.Length, address.Length) switch

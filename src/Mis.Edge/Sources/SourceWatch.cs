@@ -25,6 +25,8 @@ public sealed class SourceWatch : IParserHost
     private readonly IReadOnlyList<InputOptions> _localInputs;
     private readonly List<TenantSources> _tenants = []; // The owner is first.
     private readonly string _owner;
+    private readonly EventDraft _draft = new();
+    private readonly EncodedEvent _timed = new();
     private readonly Counters.Counter _known;
     private readonly Counters.Counter _silent;
     private readonly Counters.Counter _replaced;
@@ -107,6 +109,16 @@ public sealed class SourceWatch : IParserHost
     internal void Translate(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft, EventFlags flags) =>
         Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
+    /// <summary>Decides when an event happened. Returns it, or a changed copy that is valid until the next call.</summary>
+    internal EncodedEvent DecideTime(TenantSources tenant, EncodedEvent one, int input, in ReceiveContext context)
+    {
+        if (!tenant.List.Clocks.TryDecide(one.View, tenant.NumberOf(input), context, out var decision)) return one;
+        one.CopyTo(_draft);
+        decision.WriteTo(_draft);
+        _timed.Set(_draft);
+        return _timed;
+    }
+
     /// <summary>Adds an event to its source, and returns the source.</summary>
     internal Source Take(TenantSources tenant, EncodedEvent one, in EventView view, int input,
         in ReceiveContext context, Instant now)
@@ -145,7 +157,7 @@ public sealed class SourceWatch : IParserHost
         var reports = _tenants.SelectMany(tenant => tenant.Check(now, trusted)).ToList();
         _known.Value = _tenants.Sum(tenant => tenant.List.Count);
         _silent.Value = _tenants.Sum(tenant => tenant.List.Silent);
-        _replaced.Value = _tenants.Sum(tenant => tenant.List.Replaced);
+        _replaced.Value = _tenants.Sum(tenant => tenant.List.Replaced + tenant.List.Clocks.Replaced);
         _shares =
         [
             .. All.Where(source => source.Unparsed.Total > 0).OrderByDescending(source => source.Unparsed.Total).Take(SeriesMax)

@@ -32,6 +32,7 @@ internal sealed class TenantSources(string? tenant, SourceList list, int[]? inpu
         Listen(reads: _pausedSince is null, now);
         var changes = list.Check(now.Nanoseconds, trusted).Select(change => SourceReport.Of(tenant, change));
         var jumps = _jumps.Take(list.All, now.Nanoseconds).Select(jump => SourceReport.Of(tenant, jump));
-        return [.. changes, .. jumps];
+        var clocks = list.Clocks.TakeReports().Select(clock => SourceReport.Of(tenant, list.InputName(clock.Host.Input), clock));
+        return [.. changes, .. jumps, .. clocks];
     }
 }

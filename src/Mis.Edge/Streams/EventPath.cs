@@ -78,7 +78,7 @@ internal sealed class EventPath
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
-        var bundleProbes = _owner.Probes is null ? null : new BundleProbes();
+        var bundleProbes = _owner.Probes is null ? null : new BundleProbes(sources);
         if (accessPoints is not null)
             _waiting = new(accessPoints, PassBundle, bundleProbes, sources.Failures) { Filters = () => erased.IsOn };
         if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
@@ -339,6 +339,7 @@ internal sealed class EventPath
     /// <param name="now">The time for the batch.</param>
     private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
+        one = _sources.DecideTime(receipt.Tenant.Sources, one, receipt.Input, receipt.Context);
         var view = one.View;
         if (_erased.IsOn && _erased.TryDiscard(view, _inputs[receipt.Input], receipt, batchTime, now)) return;
         receipt.Tenant.Probes?.Take(one, view, receipt.Now.Now);

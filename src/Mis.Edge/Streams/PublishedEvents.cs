@@ -36,10 +36,11 @@ internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, 
             if (bundle.IsResent) _draft.Flags |= EventFlags.PossibleDuplicate;
             (_draft.Channel, var stream) = streams.Resolve(message.Channel, now);
             _event.Set(_draft);
-            var view = _event.View;
+            var one = sources.DecideTime(sources.Own, _event, input.Number, context);
+            var view = one.View;
             input.Count(isCut: false);
-            sources.Take(sources.Own, _event, view, input.Number, context, now.Now);
-            probes?.Take(_event, view, now.Now);
+            sources.Take(sources.Own, one, view, input.Number, context, now.Now);
+            probes?.Take(one, view, now.Now);
             if (message.Payload.Length > EventDraft.RawBytesMax) stream.Close(trusted.Nanoseconds, now); // Its parts must share a batch.
             stream.Add(view, trusted.Nanoseconds, now);
             for (var (at, channel) = (EventDraft.RawBytesMax, _draft.Channel); at < message.Payload.Length; at += EventDraft.RawBytesMax)

@@ -16,7 +16,12 @@ public sealed class SourceListTests : OperatorCommands
     {
         var now = DateTimeOffset.UtcNow;
         var batch = new BatchBuilder();
-        Add(batch, now.AddHours(-3), Plain, draft => draft.AddAttribute("file"u8, "/var/log/old.log"u8));
+        Add(batch, now.AddHours(-3), Plain, draft =>
+        {
+            draft.AddAttribute("file"u8, "/var/log/old.log"u8);
+            draft.AddAttribute("clock_offset_s"u8, -9 * 3600);
+            draft.AddAttribute("clock_zone"u8, "+09:00 learned"u8);
+        });
         Add(batch, now.AddHours(-2), "silent", draft =>
         {
             (draft.Dataset, draft.Action) = (Datasets.Massif, EventActions.SourceSilent);
@@ -37,7 +42,7 @@ public sealed class SourceListTests : OperatorCommands
 
         var (_, table, _) = await RunAsync("sources");
         Assert.Matches("^host +application +address +edge +datasets +events +generic_events +last_seen +unparsed", table);
-        Assert.Matches("\nweb-1 .* 48 +3 h +silent +/var/log/old.log\n", table);
+        Assert.Matches("\nweb-1 .* 48 +3 h +silent +/var/log/old.log +9 h behind, \\+09:00 learned\n", table);
         var (_, _, note) = await RunAsync("sources", "--since", "1h");
         Assert.Contains("omit --since", note, StringComparison.Ordinal);
     }

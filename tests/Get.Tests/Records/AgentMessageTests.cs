@@ -73,7 +73,6 @@ public sealed class AgentMessageTests
             IsShipped = true,
             Text = "a \"text\""u8.ToArray(),
             Years = new(2020, 0),
-            IsBacklog = true,
         };
         Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
 
@@ -82,7 +81,7 @@ public sealed class AgentMessageTests
         string[] stay =
         [
             nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes), nameof(MessageFacts.Years),
-            nameof(MessageFacts.RecordChannel), nameof(MessageFacts.Forwarded), nameof(MessageFacts.IsBacklog),
+            nameof(MessageFacts.RecordChannel), nameof(MessageFacts.Forwarded),
         ];
         foreach (var property in typeof(MessageFacts).GetProperties().Where(one => one.CanWrite))
         {

@@ -104,7 +104,7 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
 
         // A sender imitates the event. The rows stay the same, and a customer reproduces the earlier bill.
         var imitation = output.Split('\n')[^2].Replace("hand", "imitation", StringComparison.Ordinal);
-        await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<30>Dec  1 10:00:00 edge1 massif: {imitation}"]);
+        await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<30>1 - edge1 massif - - - {imitation}"]);
         await Wait.UntilAsync(
             async () => (await It.RunAsync("ledger", "ls", "--kind", "event", "--json")).Contains("imitation", StringComparison.Ordinal),
             () => "the imitation is not in the ledger");

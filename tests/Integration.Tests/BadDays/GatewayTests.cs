@@ -65,7 +65,7 @@ public sealed class GatewayTests : IAsyncLifetime
 
     private async Task SendAsync(int count)
     {
-        var lines = Enumerable.Range(_sent + 1, count).Select(i => $"<13>Nov 21 11:15:51 web-1 load: archive {i}");
+        var lines = Enumerable.Range(_sent + 1, count).Select(i => $"<13>1 - web-1 load - - - archive {i}");
         await Senders.SendAsync(It.Listener("syslog-tcp"), lines);
         _sent += count;
         await Wait.UntilAsync(() => Task.FromResult(Archive.Last() == _sent), () => $"{Archive.Last()} of {_sent} lines");

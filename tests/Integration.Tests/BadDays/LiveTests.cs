@@ -66,8 +66,8 @@ public sealed class LiveTests(ProcessDomain shared) : IClassFixture<ProcessDomai
             await Senders.SendDatagramAsync(_domain.Listener("syslog-udp"), Encoding.Latin1.GetString(random, 0, 1400));
 
             // While all of them are still open, a real event is delivered, and clients can read it.
-            await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>Nov 21 11:15:51 web-1 app: amid-rubbish"]);
-            await Senders.SendAsync(_domain.Listener("replay"), ["<13>Nov 21 11:15:51 web-1 app: amid-rubbish replayed"]);
+            await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>1 - web-1 app - - - amid-rubbish"]);
+            await Senders.SendAsync(_domain.Listener("replay"), ["<13>1 - web-1 app - - - amid-rubbish replayed"]);
             await _domain.DeliveredAsync("amid-rubbish", 2, _domain.Cores);
             await _domain.MetricAsync(
                 "core1",
@@ -96,7 +96,7 @@ public sealed class LiveTests(ProcessDomain shared) : IClassFixture<ProcessDomai
                 for (var i = 0; i < Flood; i++) sockets.Add(await AttackAsync(address, []));
             }
 
-            await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>Nov 21 11:15:51 web-1 app: past-the-silent"]);
+            await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>1 - web-1 app - - - past-the-silent"]);
             await _domain.DeliveredAsync("past-the-silent", 1, _domain.Cores);
 
             // A relay that connects now still gets its link to the flooded replica.
@@ -184,7 +184,7 @@ public sealed class LiveTests(ProcessDomain shared) : IClassFixture<ProcessDomai
 
         _domain.StartProcess("edge1");
         await _domain.ReadyAsync("edge1");
-        await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>Nov 21 11:15:51 web-1 load: edge-killed and back"]);
+        await Senders.SendAsync(_domain.Listener("syslog-tcp"), ["<13>1 - web-1 load - - - edge-killed and back"]);
         var upTo = int.Parse(spooled[^1].Split(' ')[^1], CultureInfo.InvariantCulture);
         foreach (var lines in await _domain.DeliveredAsync("edge-killed", upTo + 1, _domain.Cores))
         {

@@ -117,7 +117,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         while (!stop.IsCancellationRequested)
         {
-            for (var i = 0; i < 50; i++) await _lines.Writer.WriteAsync($"<13>Nov 21 11:15:51 web-1 load: epochs {++_sent:D7}", default);
+            for (var i = 0; i < 50; i++) await _lines.Writer.WriteAsync($"<13>1 - web-1 load - - - epochs {++_sent:D7}", default);
             await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the pace of the load", CancellationToken.None);
         }
     }
@@ -134,7 +134,7 @@ public sealed class MembershipTests : IAsyncLifetime
         _lines.Writer.Complete();
         await _sender.WaitAsync(Wait.Hang);
         await It.InEpochAsync();
-        var expected = Enumerable.Range(1, _sent).Select(i => $"<13>Nov 21 11:15:51 web-1 load: epochs {i:D7}").ToList();
+        var expected = Enumerable.Range(1, _sent).Select(i => $"<13>1 - web-1 load - - - epochs {i:D7}").ToList();
         foreach (var lines in await It.DeliveredAsync("epochs", _sent, replicas)) Assert.Equal(expected, lines);
         await It.AgreeAsync();
     }

@@ -108,7 +108,7 @@ public sealed class RandomFaultTests : IAsyncLifetime
     {
         while (!stop.IsCancellationRequested)
         {
-            for (var i = 0; i < 10; i++) await _lines.Writer.WriteAsync($"<13>Nov 21 11:15:51 web-1 load: number {++_sent}", default);
+            for (var i = 0; i < 10; i++) await _lines.Writer.WriteAsync($"<13>1 - web-1 load - - - number {++_sent}", default);
             await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the pace of the load", CancellationToken.None);
         }
     }

@@ -22,7 +22,7 @@ public sealed class RuntimeSettingsTests
                 (variables = File.ReadAllText($"/proc/{edge.Id}/environ").Split('\0')).Contains("DOTNET_GCGen0MaxBudget=0x800000")
                 && variables.Contains("DOTNET_TC_DelaySingleProcMultiplier=1"));
             Assert.Contains("DOTNET_GCConserveMemory=3", variables);
-            await edge.StandardInput.WriteLineAsync("<13>Nov 21 11:15:51 web-1 app: a line after the restart");
+            await edge.StandardInput.WriteLineAsync("<13>1 - web-1 app - - - a line after the restart");
         }
         finally
         {

@@ -9,7 +9,7 @@ namespace Massif.Integration.Tests.Erasures;
 public sealed class EraseTests : IAsyncLifetime
 {
     private const string Person = "zqxjkvwb", Own = "203.0.113.9", Shared = "203.0.113.10";
-    private const string Shop = "<14>Nov 21 11:15:50 web-1 shop:";
+    private const string Shop = "<14>1 - web-1 shop - - -";
 
     // Finds the person's events without the name, which the audit would record again.
     private const string Others = "Failed NOT user.name:root";
@@ -74,7 +74,7 @@ public sealed class EraseTests : IAsyncLifetime
     }
 
     private static IEnumerable<string> Attack(string address, string user, int count) => Enumerable.Range(1, count)
-        .Select(i => $"<38>Nov 21 11:15:5{i} web-1 sshd[{700 + i}]: Failed password for {user} from {address} port {40000 + i} ssh2");
+        .Select(i => $"<38>1 - web-1 sshd {700 + i} - - Failed password for {user} from {address} port {40000 + i} ssh2");
 
     private Task SendAsync(IEnumerable<string> lines) => Senders.SendAsync(It.Listener("syslog-tcp"), lines);
 

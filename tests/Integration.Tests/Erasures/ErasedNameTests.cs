@@ -82,7 +82,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         await It.InAcmeAsync("rules", "add", It.At("rules.yaml"), "--yes");
         await It.SendToAcmeAsync(
         [
-            $"<30>Nov 21 11:15:50 gw openvpn[1]: {Subject}/192.0.2.7:4000 MULTI_sva: pool returned IPv4={Leased}, IPv6=(Not enabled)",
+            $"<30>1 - gw openvpn 1 - - {Subject}/192.0.2.7:4000 MULTI_sva: pool returned IPv4={Leased}, IPv6=(Not enabled)",
             .. Attack(Own, Subject, 6), .. Attack(Shared, "root", 6), .. Attack(Shared, Subject, 1), .. Attack(Leased, "admin", 6),
         ]);
         await It.AwaitAsync($"{Leased}.*\"links\".*{Subject}", "alarm", "ls", "--json", "--tenant", "acme");
@@ -123,7 +123,7 @@ public sealed class ErasedNameTests : IAsyncLifetime
         await It.StartHereAsync("core1");
         await It.ReadyAsync(It.Cores);
         await It.StopHereAsync("core2");
-        await It.SendToAcmeAsync(["<13>Nov 21 11:16:00 web-1 app: afterward"]);
+        await It.SendToAcmeAsync(["<13>1 - web-1 app - - - afterward"]);
 
         await It.InAcmeAsync("output", "resume", "events");
         await It.InAcmeAsync("output", "resume", "alarms");

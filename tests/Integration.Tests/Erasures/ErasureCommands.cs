@@ -32,7 +32,7 @@ internal static class ErasureCommands
         EdgeOptions.Of(domain["acme1"]).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address, lines);
 
     public static IEnumerable<string> Attack(string address, string user, int count) => Enumerable.Range(1, count).Select(
-        i => $"<38>Nov 21 11:15:5{i} web-1 sshd[{700 + i}]: Failed password for {user} from {address} port {40000 + i} ssh2");
+        i => $"<38>1 - web-1 sshd {700 + i} - - Failed password for {user} from {address} port {40000 + i} ssh2");
 
     /// <summary>Repeats a command until its output matches a pattern, and returns that output.</summary>
     public static async Task<string> AwaitAsync(this LiveDomain domain, string pattern, params string[] arguments)

@@ -39,7 +39,7 @@ public sealed class RepeatedErasureTests
 
         // They stay hidden in the next epoch.
         await ApproveAsync(it, (await TryAsync(it, "domain", "add", "operator", "carol", "--role", "admin", "--yes")).Printed);
-        await it.SendToAcmeAsync(["<38>Nov 21 11:16:00 web-1 app: in the next epoch"]);
+        await it.SendToAcmeAsync(["<38>1 - web-1 app - - - in the next epoch"]);
         await it.AwaitAsync("^1\n", "search", "next", "--count", "--tenant", "acme");
         Assert.Equal("2", await CountAsync(it));
         Assert.Contains(Withheld, (await TryAsync(it, "status")).Printed, StringComparison.Ordinal);

@@ -23,9 +23,9 @@ public sealed class AuditReportTests
         await RunAsync(it, 0, "rules", "apply", it.At("new.yaml"), "--yes");
         await Senders.SendAsync(it.Listener("syslog-tcp"),
         [
-            "<38>Nov 21 11:15:50 db-1 sshd[1]: Failed password for u1 from 198.51.100.1 port 4000 ssh2",
-            "<38>Nov 21 11:15:50 db-2 sshd[1]: Failed password for <script>x from 198.51.100.2 port 4000 ssh2",
-            "<38>Nov 21 11:15:50 db-2 sshd[1]: bystander",
+            "<38>1 - db-1 sshd 1 - - Failed password for u1 from 198.51.100.1 port 4000 ssh2",
+            "<38>1 - db-2 sshd 1 - - Failed password for <script>x from 198.51.100.2 port 4000 ssh2",
+            "<38>1 - db-2 sshd 1 - - bystander",
         ]);
         await Wait.UntilAsync(async () => (await it.Client.GetAlarmsAsync(default)).Alarms.Count == 2, () => "two alarms");
         await it.ArchivedAsync("bystander", 1);
@@ -88,7 +88,7 @@ public sealed class AuditReportTests
         await File.WriteAllTextAsync(it.At("new.yaml"), Rules);
         await RunAsync(it, 0, "rules", "apply", it.At("new.yaml"), "--yes");
         await Senders.SendAsync(
-            it.Listener("syslog-tcp"), ["<38>Nov 21 11:15:50 db sshd[1]: Failed password for u from 198.51.100.1 port 4000 ssh2"]);
+            it.Listener("syslog-tcp"), ["<38>1 - db sshd 1 - - Failed password for u from 198.51.100.1 port 4000 ssh2"]);
         await Wait.UntilAsync(async () => (await it.Client.GetAlarmsAsync(default)).Alarms.Count == 1, () => "an alarm");
         await RunAsync(it, 0, "ledger", "erase", (await it.Client.GetAlarmsAsync(default)).Alarms[0].Id, "--yes");
         Assert.Matches("INCOMPLETE: .*erased", await RunAsync(it, 1, "report", "audit", "--out", file));

@@ -23,8 +23,8 @@ public sealed class CaseReportTests
         home = Path.Combine(it.Home, "clients", "ann");
         await Senders.SendAsync(it.Listener("syslog-tcp"), Enumerable.Range(1, 2).SelectMany(i => new[]
         {
-            $"<38>Nov 21 11:15:50 db-{i} sshd[1]: Failed password for u{i} from 198.51.100.{i} port 4000 ssh2",
-            $"<38>Nov 21 11:15:50 db-{i} app: bystander{i}",
+            $"<38>1 - db-{i} sshd 1 - - Failed password for u{i} from 198.51.100.{i} port 4000 ssh2",
+            $"<38>1 - db-{i} app - - - bystander{i}",
         }));
         await Wait.UntilAsync(async () => (await it.Client.GetAlarmsAsync(default)).Alarms.Count == 2, () => "two alarms");
         await it.ArchivedAsync("bystander2", 1);

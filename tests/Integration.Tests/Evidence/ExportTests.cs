@@ -20,7 +20,7 @@ public sealed class ExportTests : IAsyncLifetime
         await Senders.SendAsync(It.Listener("syslog-tcp"),
         [
             "<13>1 - db-1 app - - - bystander", .. Senders.BruteForce(Attacker).Take(5),
-            $"<38>Nov 21 11:15:59 web-1 sshd[9]: Accepted password for root from {Attacker} port 40009 ssh2",
+            $"<38>1 - web-1 sshd 9 - - Accepted password for root from {Attacker} port 40009 ssh2",
         ]);
         List<string> ids = [];
         await Wait.UntilAsync(

@@ -155,7 +155,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         foreach (var (index, core) in It.Cores.Index())
         {
             await It.StopHereAsync("gateway1");
-            await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<13>Nov 21 11:15:51 web-1 load: round {index + 1}"]);
+            await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<13>1 - web-1 load - - - round {index + 1}"]);
             await Wait.UntilAsync(async () => await RunAsync("search", "round", "--count") == $"{index + 1}\n", () => "a line is missing");
             await It.StopHereAsync(core);
             var renewal = keys.Renew(core);

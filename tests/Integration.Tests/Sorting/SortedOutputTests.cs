@@ -84,7 +84,7 @@ public sealed class SortedOutputTests : IAsyncLifetime
 
     private Task SendAsync(string edge)
     {
-        var lines = Enumerable.Range(_sent, LinesPerSend).Select(i => $"<13>Nov 21 11:15:51 web-1 load: line {i}");
+        var lines = Enumerable.Range(_sent, LinesPerSend).Select(i => $"<13>1 - web-1 load - - - line {i}");
         _sent += LinesPerSend;
         return Senders.SendAsync(ListenerOf(edge), lines);
     }

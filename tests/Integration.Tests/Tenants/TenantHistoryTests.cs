@@ -25,7 +25,7 @@ public sealed class TenantHistoryTests : IAsyncLifetime
         await ChangeAsync("domain", "add", "edge", "beta1", "--address", It.Address, "--tenant", "beta", "--yes");
         await It.StartHereAsync(["acme1", "beta1"]);
         foreach (var (tenant, count) in Lines.Where(one => one.Value > 0))
-            await SendAsync(tenant, Enumerable.Range(0, count).Select(i => $"<13>Nov 21 11:15:5{i} web app: {Word} {Address} of-{tenant}"));
+            await SendAsync(tenant, Enumerable.Range(0, count).Select(i => $"<13>1 - web app - - - {Word} {Address} of-{tenant}"));
         await Wait.UntilAsync(
             async () => (await It.TryAsync("search", Word, "--count", "--tenant", "all")).Output.Trim() == "6", () => "lines are missing");
     }

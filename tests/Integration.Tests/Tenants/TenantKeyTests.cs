@@ -153,7 +153,7 @@ public sealed class TenantKeyTests
             var edge = tenant == "default" ? "edge1" : $"{tenant}1";
             await it.ReadyAsync(edge);
             var address = EdgeOptions.Of(it[edge]).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
-            await Senders.SendAsync(address, [$"<13>Nov 21 11:15:50 web app: {word} of-{tenant}"]);
+            await Senders.SendAsync(address, [$"<13>1 - web app - - - {word} of-{tenant}"]);
             await Wait.UntilAsync(
                 async () => (await it.TryAsync("search", word, "--count", "--tenant", tenant)).Output.Trim() == "1",
                 () => $"{tenant} lacks the line {word}");

@@ -71,7 +71,7 @@ public sealed class TenantOutputTests : IAsyncLifetime
     {
         await It.ReadyAsync(edge);
         var listener = EdgeOptions.Of(It[edge]).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
-        await Senders.SendAsync(listener, [$"<13>Nov 21 11:15:51 web-1 app: {marker}"]);
+        await Senders.SendAsync(listener, [$"<13>1 - web-1 app - - - {marker}"]);
         await Wait.UntilAsync(() => Task.FromResult(output().Contains(marker, StringComparison.Ordinal)), () => $"{marker} is missing");
     }
 

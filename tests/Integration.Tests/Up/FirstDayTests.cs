@@ -15,7 +15,7 @@ public sealed class FirstDayTests
         await it.StartHereAsync(["core1", "edge1"]);
         await it.ReadyAsync("core1", "edge1");
         await ExpectAsync(0, "No source.*logger --server", "sources");
-        await File.WriteAllTextAsync(log, "Dec 30 07:00:00 db-9 sshd[1]: Failed password for root from 198.51.100.7 port 4 ssh2\n");
+        await File.WriteAllTextAsync(log, "<38>1 - db-9 sshd 1 - - Failed password for root from 198.51.100.7 port 4 ssh2\n");
         await Wait.UntilAsync(async () => (await it.CommandAsync("sources", "--json")).Output.Length > 0, () => "no source");
         await ExpectAsync(0, "\"host\":\"db-9\",\"application\":\"sshd\".*\"edge\":\"edge1\".*\"events\":1,", "sources --json");
         await ExpectAsync(0, "No source has events", "sources --until 1w");

@@ -16,7 +16,7 @@ public sealed partial class GuideTests
     private const string Machine = """
         ip link set lo up
         mount -t tmpfs tmpfs /var/log
-        echo 'Dec  1 10:00:00 laptop sshd[1]: Accepted publickey for reader from 192.168.0.2 port 50000 ssh2' >/var/log/auth.log
+        echo "$(date -Is) laptop sshd[1]: Accepted publickey for reader from 192.168.0.2 port 50000 ssh2" >/var/log/auth.log
         HOME=$PWD PATH=$PWD/bin:$PATH exec bash -e -o pipefail
         """;
 

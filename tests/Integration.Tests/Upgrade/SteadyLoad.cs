@@ -75,7 +75,7 @@ internal sealed class SteadyLoad(VotingClient client) : IAsyncDisposable
         {
             var number = Interlocked.Increment(ref _sent);
             // Each burst fills the sender's 16 KiB buffer, so that the buffer adds no pause.
-            yield return $"<13>Nov 21 11:15:51 web-1 load: {new string('x', 800)} {Marker} {number}";
+            yield return $"<13>1 - web-1 load - - - {new string('x', 800)} {Marker} {number}";
             if (number % LinesPerBurst == 0) RealTime.PassAsync(BurstInterval, because: "the pace of the load").Wait();
         }
     }

@@ -44,10 +44,10 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [InlineData(0, 0, "live")]
-    [InlineData(1, 180, "live")] // The service is late.
-    [InlineData(600, 180, "replayed")] // The edge was stopped.
-    public async Task Failures_and_a_success_in_one_poll_raise_the_alarm(int pauseMinutes, int ageMinutes, string alarm)
+    [InlineData(0, 0)]
+    [InlineData(1, 180)] // The service is late.
+    [InlineData(600, 180)] // The edge was stopped.
+    public async Task Failures_and_a_success_in_one_poll_raise_the_alarm(int pauseMinutes, int ageMinutes)
     {
         if (pauseMinutes > 0) await _rig.CatchUpAsync();
         _rig.Pass(TimeSpan.FromMinutes(pauseMinutes));
@@ -60,16 +60,15 @@ public sealed class GoogleTests : IAsyncLifetime, IDisposable
             _rig.Pass(TimeSpan.FromMinutes(10));
         }
 
-        Assert.Equal([alarm], _rig.GuessingAlarms());
+        Assert.Equal(["live"], _rig.GuessingAlarms());
     }
 
     [Theory]
-    [InlineData(840, "", 0)]
-    [InlineData(840, ", mode: live", 1)]
-    [InlineData(1, "", 1)]
-    public async Task The_downloads_of_a_day_are_no_burst_in_the_first_poll(int everySeconds, string mode, int alarms)
+    [InlineData(840, 0)]
+    [InlineData(1, 1)]
+    public async Task The_downloads_of_a_day_are_no_burst_in_the_first_poll(int everySeconds, int alarms)
     {
-        using var rig = RigOf($", logs: [drive]{mode}");
+        using var rig = RigOf(", logs: [drive]");
         _google.PageSize = 40;
         for (var i = 0; i < 100; i++) _google.Download($"{i}", _google.Now.AddSeconds(-i * everySeconds));
         await rig.CatchUpAsync();

@@ -39,20 +39,6 @@ public sealed class OktaTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Only_records_that_have_waited_for_the_collector_are_a_backlog()
-    {
-        _okta.Store(OktaMock.Login("history", _okta.Now.AddHours(-1)));
-        _okta.Add("new");
-        await _rig.CatchUpAsync();
-        _okta.Store(OktaMock.Login("late", _okta.Now.AddHours(-1)));
-        await _rig.CatchUpAsync();
-        _okta.Add("outage");
-        _rig.Pass(TimeSpan.FromHours(1));
-        await _rig.CatchUpAsync();
-        Assert.Equal([true, false, false, true], _rig.Messages.Messages.Select(message => message.Known!.IsBacklog));
-    }
-
-    [Fact]
     public async Task The_cursor_waits_until_the_records_are_durable()
     {
         _okta.Add("a");

@@ -10,8 +10,8 @@ namespace Massif.Mis.Edge.Tests.Members;
 /// <summary>What an edge sends to its members.</summary>
 public sealed class ParseRequestTests
 {
-    // IsBacklog is sent as part of Replay.
-    private static readonly string[] KeptAtEdge = ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel", "IsBacklog"];
+    private static readonly string[] KeptAtEdge =
+        ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel", "IsZoneAssumed", "IsOfService"];
 
     private static readonly ReceiveContext Context = new()
     {

@@ -267,7 +267,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
     private static string Failure(int number) =>
         Line(Text($"Failed password for root from 10.{number >> 16 & 255}.{number >> 8 & 255}.{number & 255} port 4711 ssh2"));
 
-    private static string Line(string message) => $"<38>Nov 21 12:00:00 web-1 sshd[77]: {message}";
+    private static string Line(string message) => $"<38>1 - web-1 sshd 77 - - {message}";
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 

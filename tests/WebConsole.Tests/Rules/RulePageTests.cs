@@ -259,7 +259,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     }
 
     private static string Login(string host, string address) =>
-        $"<38>Nov 21 12:00:00 {host} sshd[77]: Failed password for root from {address} port 40000 ssh2";
+        $"<38>1 - {host} sshd 77 - - Failed password for root from {address} port 40000 ssh2";
 
     private static async Task ClickAsync(IPage page, string button, string? expected = null)
     {

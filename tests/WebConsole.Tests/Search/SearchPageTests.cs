@@ -158,5 +158,5 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         page.GetByRole(AriaRole.Heading, new() { Name = Text.Count(count, "event", "events"), Exact = true }).WaitForAsync();
 
     private static string[] Logins(string host, int firstPort, int count) => [.. Enumerable.Range(firstPort, count)
-        .Select(port => $"<38>Nov 21 12:00:00 {host} sshd[7]: Accepted password for deploy from 192.0.2.4 port {port} ssh2")];
+        .Select(port => $"<38>1 - {host} sshd 7 - - Accepted password for deploy from 192.0.2.4 port {port} ssh2")];
 }

@@ -207,7 +207,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     private void Deliver(string host, string address)
     {
         var lines = Enumerable.Range(40_000, 6).Select(port => Encoding.UTF8.GetBytes(
-            $"<38>Nov 21 12:00:00 {host} sshd[77]: Failed password for root from {address} port {port} ssh2"));
+            $"<38>1 - {host} sshd 77 - - Failed password for root from {address} port {port} ssh2"));
         var payload = Samples.Batch((DateTimeOffset.UtcNow.AddMinutes(-5) - DateTimeOffset.UnixEpoch).Ticks * 100, lines);
         _archive.Add(payload);
         _archive.Open.Commit(_archive.Open.Next + 1);

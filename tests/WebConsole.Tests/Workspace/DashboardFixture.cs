@@ -30,7 +30,7 @@ public sealed class DashboardFixture : IAsyncLifetime, IDisposable
 
     private void Deliver(int second, params string[] messages)
     {
-        var lines = messages.Select(message => Encoding.UTF8.GetBytes($"<38>Nov 21 12:00:00 web-1 sshd[77]: {message}"));
+        var lines = messages.Select(message => Encoding.UTF8.GetBytes($"<38>1 - web-1 sshd 77 - - {message}"));
         var payload = Samples.Batch((Start.ToUnixTimeSeconds() + second) * 1_000_000_000, [.. lines]);
         _archive.Add(payload);
         _archive.Open.Commit(_archive.Open.Next + 1);

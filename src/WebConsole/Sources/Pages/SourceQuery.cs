@@ -13,8 +13,11 @@ public sealed record SourceRow(string Name, SourceState State, long Events, long
     /// <summary>Gets the size of its lines in the range; null while it is unknown.</summary>
     public long? Bytes { get; init; }
 
-    /// <summary>Gets when its last event before the end of the range arrived; null if that is unknown.</summary>
+    /// <summary>Gets when its last event before the end of the range happened; null if that is unknown.</summary>
     public DateTimeOffset? LastEvent { get; init; }
+
+    /// <summary>Gets the error of its clock and its learned or assumed zone; null if there is neither.</summary>
+    public string? Clock { get; init; }
 }
 
 /// <summary>The content of the Sources page.</summary>
@@ -58,7 +61,8 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
         SearchAnswer? first = null;
         var caveats = new List<string>();
         var all = new SearchRequest { Where = Where, Since = Span.Since, Until = Span.Until };
-        var (generic, lately) = (all with { Where = WhereUnparsed }, all with { Since = now - SourceNotices.Recent, Until = null });
+        var generic = all with { Where = WhereUnparsed };
+        var lately = all with { Since = now - SourceNotices.Recent, Until = null, Clock = SearchClock.Arrival }; // A late source sends too.
         var (times, unparsedTimes) = (await TimesAsync(all), await TimesAsync(generic));
         var recentCount = (await SearchAsync(lately with { Kind = SearchKind.Count })).Read()!.Count ?? 0;
         var reports = SourceNotices.In((await SearchAsync(SourceNotices.Request(now))).Json!.Value);
@@ -121,7 +125,8 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
         if (report.IsJump || !report.NamesSource) return null;
         var conditions = new[] { SourceGroup.Host, SourceGroup.Application }.Select(group => group.Condition(group.NameIn(report)!));
         if (report.File is { } file) conditions = conditions.Append(SourceGroup.File.Condition(file));
-        return new() { Where = string.Join(" and ", conditions.Append(SourceEvents.Logs)), Since = report.Time };
+        var where = string.Join(" and ", conditions.Append(SourceEvents.Logs));
+        return new() { Where = where, Since = report.Time, Clock = SearchClock.Arrival };
     }
 
     /// <summary>Takes lines from each source in turn, so that a busy one does not hide the others.</summary>

@@ -6,8 +6,7 @@ namespace Massif.WebConsole.Sources.Pages;
 /// <summary>Adds each source's size and last event. That reads every line, so the page shows the counts first.</summary>
 /// <param name="client">The client of the user.</param>
 /// <param name="query">The query of the view.</param>
-/// <param name="now">The time of the view.</param>
-internal sealed class SourceVolumes(UserClient client, SourceQuery query, DateTimeOffset now)
+internal sealed class SourceVolumes(UserClient client, SourceQuery query)
 {
     /// <summary>Returns the view with these values, or with the reason why they are missing.</summary>
     public async Task<SourceView> AddToAsync(SourceView view, CancellationToken cancel)
@@ -27,12 +26,11 @@ internal sealed class SourceVolumes(UserClient client, SourceQuery query, DateTi
         return view with { Rows = rows, Total = response.More == true ? view.Total : Add(view.Total, totals) };
     }
 
-    private SourceRow Add(SourceRow row, List<SourceTotals> totals)
+    private static SourceRow Add(SourceRow row, List<SourceTotals> totals)
     {
         if (totals is []) return row with { Bytes = row.Events == 0 ? 0 : null };
-        var last = totals.Max(one => one.LastSeen);
-        var isReplaying = row.State == SourceState.Idle && now - last < SourceNotices.Recent; // Such lines count at their own time.
-        return row with { Bytes = totals.Sum(one => one.Bytes), LastEvent = last, State = isReplaying ? SourceState.Sending : row.State };
+        var last = totals.MaxBy(one => one.LastEvent)!;
+        return row with { Bytes = totals.Sum(one => one.Bytes), LastEvent = last.LastEvent, Clock = last.Clock };
     }
 
     /// <summary>Returns the time of the last event of a source that stopped before the range. An edge reports that within a day.</summary>

@@ -28,15 +28,6 @@ public sealed class S3ListingTests : S3Rig
     }
 
     [Fact]
-    public async Task An_object_that_has_waited_is_a_backlog()
-    {
-        Bucket.Put(Key("1", Now, "a"), "old", Now - Hour);
-        Bucket.Put(Key("1", Now, "b"), "new", Now - Minute);
-        await CollectAsync();
-        Assert.Equal([("old", true), ("new", false)], Stored.Zip(Facts.Select(facts => facts.IsBacklog)));
-    }
-
-    [Fact]
     public async Task A_search_costs_the_same_on_day_1000_and_a_sweep_finds_what_comes_weeks_late()
     {
         foreach (var account in (string[])["1", "2", "3"]) PutDays(account, days: 1000, perDay: 2);
