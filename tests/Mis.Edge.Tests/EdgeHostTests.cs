@@ -115,7 +115,7 @@ public sealed class EdgeHostTests : IDisposable
     }
 
     [Fact]
-    public void Only_a_replay_listener_lets_the_claimed_time_be_the_event_time()
+    public void A_late_line_has_its_own_time_and_only_a_replay_listener_flags_it()
     {
         var host = Settled();
         const string Line = "<13>1 2001-02-03T04:05:06Z h a - - - text\n";
@@ -125,7 +125,7 @@ public sealed class EdgeHostTests : IDisposable
         Chunk(host, 2, Line);
         CloseBatch(host);
         var events = Events();
-        Assert.Equal((false, _now.WallNanoseconds - 5_000_000), (events[0].Flags.HasFlag(EventFlags.Replayed), events[0].EventTime));
+        Assert.Equal((false, 981_173_106_000_000_000), (events[0].Flags.HasFlag(EventFlags.Replayed), events[0].EventTime));
         Assert.Equal((true, 981_173_106_000_000_000), (events[1].Flags.HasFlag(EventFlags.Replayed), events[1].EventTime));
     }
 

@@ -28,7 +28,8 @@ public sealed class EdgeOptionsTests
     [Theory]
     [InlineData("max_message_bytes: 65536", "max_message_bytes: 100", "edge.syslog[0].max_message_bytes: is 100 (allowed: 480 to 131072)")]
     [InlineData(
-        "\"+00:00\"", "CET", "edge.syslog[0].default_timezone: is \"CET\" (allowed: " + Get.Parsers.TimeZones.Allowed + ")")]
+        "max_message_bytes: 65536", "default_timezone: CET",
+        "edge.syslog[0].default_timezone: is \"CET\" (allowed: " + Get.Parsers.TimeZones.Allowed + ")")]
     [InlineData(
         "127.0.0.0/8", "127.0.0.1/33",
         "edge.syslog[0].allowed_senders[0]: is \"127.0.0.1/33\" (allowed: a network such as 10.0.0.0/8, or one address)")]

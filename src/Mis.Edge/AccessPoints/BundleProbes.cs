@@ -42,7 +42,7 @@ public sealed class BundleProbes(SourceWatch sources)
         {
             ref readonly var receipt = ref bundle.ReceiptOf(bundle[number]);
             var parsed = bundle.EventOf(number)!;
-            var timed = sources.DecideTime(receipt.Tenant.Sources, parsed, receipt.Input, receipt.Context);
+            var timed = sources.DecideTime(receipt.Tenant.Sources, parsed, parsed.View, receipt.Input, receipt.Context);
             if (timed != parsed) bundle.Replace(number, timed.Copy());
         }
 

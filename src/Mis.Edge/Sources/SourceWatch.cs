@@ -110,9 +110,9 @@ public sealed class SourceWatch : IParserHost
         Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
     /// <summary>Decides when an event happened. Returns it, or a changed copy that is valid until the next call.</summary>
-    internal EncodedEvent DecideTime(TenantSources tenant, EncodedEvent one, int input, in ReceiveContext context)
+    internal EncodedEvent DecideTime(TenantSources tenant, EncodedEvent one, in EventView view, int input, in ReceiveContext context)
     {
-        if (!tenant.List.Clocks.TryDecide(one.View, tenant.NumberOf(input), context, out var decision)) return one;
+        if (!tenant.List.Clocks.TryDecide(view, tenant.NumberOf(input), context, out var decision)) return one;
         one.CopyTo(_draft);
         decision.WriteTo(_draft);
         _timed.Set(_draft);
