@@ -41,9 +41,9 @@ public sealed class BundleProbes(SourceWatch sources)
         for (var number = 0; number < bundle.Count; number++)
         {
             ref readonly var receipt = ref bundle.ReceiptOf(bundle[number]);
-            var parsed = bundle.EventOf(number)!;
-            var timed = sources.DecideTime(receipt.Tenant.Sources, parsed, parsed.View, receipt.Input, receipt.Context);
-            if (timed != parsed) bundle.Replace(number, timed.Copy());
+            var one = bundle.EventOf(number)!;
+            if (sources.DecideTime(receipt.Tenant.Sources, ref one, one.View, receipt.Input, receipt.Context))
+                bundle.Replace(number, one.Copy());
         }
 
         bundle.IsForProbes = true;

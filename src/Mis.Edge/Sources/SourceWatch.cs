@@ -109,14 +109,15 @@ public sealed class SourceWatch : IParserHost
     internal void Translate(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft, EventFlags flags) =>
         Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
-    /// <summary>Decides when an event happened. Returns it, or a changed copy that is valid until the next call.</summary>
-    internal EncodedEvent DecideTime(TenantSources tenant, EncodedEvent one, in EventView view, int input, in ReceiveContext context)
+    /// <summary>Decides when an event happened. True if it is replaced by a copy, which is valid until the next call.</summary>
+    internal bool DecideTime(TenantSources tenant, ref EncodedEvent one, in EventView view, int input, in ReceiveContext context)
     {
-        if (!tenant.List.Clocks.TryDecide(view, tenant.NumberOf(input), context, out var decision)) return one;
+        if (!tenant.List.Clocks.TryDecide(view, tenant.NumberOf(input), context, out var decision)) return false;
         one.CopyTo(_draft);
         decision.WriteTo(_draft);
         _timed.Set(_draft);
-        return _timed;
+        one = _timed;
+        return true;
     }
 
     /// <summary>Adds an event to its source, and returns the source.</summary>

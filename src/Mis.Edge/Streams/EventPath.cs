@@ -340,8 +340,7 @@ internal sealed class EventPath
     private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
         var view = one.View;
-        if (_sources.DecideTime(receipt.Tenant.Sources, one, view, receipt.Input, receipt.Context) is var timed && timed != one)
-            view = (one = timed).View;
+        if (_sources.DecideTime(receipt.Tenant.Sources, ref one, view, receipt.Input, receipt.Context)) view = one.View;
         if (_erased.IsOn && _erased.TryDiscard(view, _inputs[receipt.Input], receipt, batchTime, now)) return;
         receipt.Tenant.Probes?.Take(one, view, receipt.Now.Now);
         AddEvent(one, view, isCut, receipt, batchTime, now);

@@ -36,7 +36,8 @@ internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, 
             if (bundle.IsResent) _draft.Flags |= EventFlags.PossibleDuplicate;
             (_draft.Channel, var stream) = streams.Resolve(message.Channel, now);
             _event.Set(_draft);
-            var one = sources.DecideTime(sources.Own, _event, _event.View, input.Number, context);
+            var one = _event;
+            sources.DecideTime(sources.Own, ref one, one.View, input.Number, context);
             var view = one.View;
             input.Count(isCut: false);
             sources.Take(sources.Own, one, view, input.Number, context, now.Now);
