@@ -1,5 +1,4 @@
 using Massif.Events;
-using Massif.Get.Sources;
 
 namespace Massif.Get.Parsers;
 

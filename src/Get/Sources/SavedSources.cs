@@ -1,4 +1,5 @@
 using Massif.Events;
+using Massif.Get.Parsers;
 
 namespace Massif.Get.Sources;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Massif.Events;
+using Massif.Get.Parsers;
 
 namespace Massif.Get.Sources;
 

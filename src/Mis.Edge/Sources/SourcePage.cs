@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Events;
+using Massif.Get.Parsers;
 using Massif.Get.Sources;
 using Massif.Reb.Protocol;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Events;
+using Massif.Get.Parsers;
 using Massif.Get.Sources;
 
 namespace Massif.Get.Tests.Sources;
