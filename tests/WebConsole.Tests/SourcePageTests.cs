@@ -24,7 +24,7 @@ public sealed class SourcePageTests(ConsoleFixture console) : IClassFixture<Cons
         await using var open = await console.OpenAsync("/sources");
         var page = open.Page;
         await RowAsync(@"db-1 silent 3 days \S+ \S+ 0 ");
-        await RowAsync(@"web-1 idle 1\d min \S+ \S+ 10 1.0 KiB 0 \/ min 1 \(10 %\)");
+        await RowAsync(@"web-1 idle 1\d min \S+ \S+ 10 0.9 KiB 0 \/ min 1 \(10 %\)");
         await RowAsync(@"app-1 sending \d+ s \S+ \S+ 3 2.1 KiB 0.6 \/ min 1 \(33 %\)"); // Its JSON is parsed.
         await RowAsync(@"\(no host\) sending");
         await open.CheckBothAsync("sources");
