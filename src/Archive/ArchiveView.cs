@@ -189,6 +189,7 @@ public sealed class ArchiveView
         var local = from block in LocalAt(first, last)
                     let head = block.Head
                     where head.Events > 0 && question.ArrivalTimes.Overlaps(head.Times) && question.OwnTimes.Overlaps(block.KnownOwnTimes)
+                    where clock != EventClock.Event || question.EventRange.Overlaps(block.KnownEventTimes)
                     orderby head.Last descending
                     select (head.First, head.Last, Events: (long)head.Events);
         var cold = FindCold(first, question).Where(entry => LocalCopyOf(entry) is null);
@@ -231,7 +232,7 @@ public sealed class ArchiveView
             .Where(block => block.Head.First <= position && block.Head.Last >= position))
         .Batches;
 
-    /// <summary>Writes all events that match a question as JSON, oldest first.</summary>
+    /// <summary>Writes all events that match a question as JSON, in the order of the feed.</summary>
     /// <exception cref="IOException">A block cannot be read.</exception>
     public void Export(SearchQuestion question, Action<byte[]> write, CancellationToken cancel) =>
         new SearchRun(BlocksFor(question, cancel), question).Export(write, cancel);
@@ -336,7 +337,9 @@ public sealed class ArchiveView
         var ownTimes = question.OwnTimes;
         var entries = question.Clock == EventClock.Arrival
             ? Cold.FindEvents(first, question.Last, question.Since, question.Until)
-            : Cold.FindEvents(first, question.Last);
+            : Cold.FindEvents(first, question.Last, question.ArrivalTimes.First);
+        if (question.Clock == EventClock.Event)
+            entries = entries.Where(entry => question.EventRange.Overlaps(_reader!.EventTimesOf(entry)));
         return entries.Where(entry => ownTimes.Overlaps(OwnTimesOf(entry)));
     }
 

@@ -104,9 +104,15 @@ public sealed record ClientOptions(
     /// <summary>Gets whether epochs end without anybody's action, so that all cores can be briefly unavailable at any time.</summary>
     internal bool ExpectsRenewals => Follower is { Current.HasWardens: true };
 
+    /// <summary>Gets the feature level of the description that they were made from. The domain may have a higher one by now.</summary>
+    internal int FeatureLevel { get; private init; } = FeatureLevels.Newest;
+
     /// <summary>Returns the default options for a tenant at the cores of a domain description.</summary>
     public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate, string tenant) =>
-        new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate, tenant);
+        new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate, tenant)
+        {
+            FeatureLevel = domain.FeatureLevel,
+        };
 
     /// <summary>Returns these options for the cores of another epoch.</summary>
     public ClientOptions In(DomainDescription domain) =>

@@ -8,4 +8,10 @@ public static class EventTimes
 
     /// <summary>Returns the timestamp of an event, or its arrival if the timestamp lies in the future.</summary>
     public static long Of(long timestamp, long arrival) => (Int128)timestamp - arrival > AheadMax ? arrival : timestamp;
+
+    /// <summary>Returns the times at which events can have happened that have arrived up to a time.</summary>
+    public static TimeBounds ArrivedBy(long arrival) => new(long.MinValue, Math.Min(arrival, long.MaxValue - AheadMax) + AheadMax);
+
+    /// <summary>Returns the times at which events can have arrived that have happened from a time on.</summary>
+    public static TimeBounds ArrivalsSince(long time) => new(Math.Max(time, long.MinValue + AheadMax) - AheadMax, long.MaxValue);
 }

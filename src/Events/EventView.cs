@@ -222,7 +222,7 @@ public readonly ref struct EventView
     }
 
     /// <summary>Returns its time on a clock.</summary>
-    public long TimeOn(EventClock clock) => clock == EventClock.Own ? OwnTime : ArrivalTime;
+    public long TimeOn(EventClock clock) => clock == EventClock.Event ? EventTime : clock == EventClock.Own ? OwnTime : ArrivalTime;
 
     /// <summary>Reads a number or time field; false when absent.</summary>
     public bool TryGetNumber(EventField field, out long number)

@@ -29,7 +29,7 @@ internal static partial class SearchTools
         """;
 
     private static readonly Parameter Clock = new(
-        "clock", "Whether since and until refer to an event's arrival, which is trusted and the default, or to its own @timestamp.")
+        "clock", "Whether since, until and the order refer to when an event happened (default), or to its trusted arrival.")
     {
         Choices = ["arrival", "event"],
     };
@@ -109,7 +109,7 @@ internal static partial class SearchTools
         {
             Where = query.Condition,
             SubsearchColumns = query.SubsearchColumns,
-            Clock = call[Clock.Name] == "event" ? SearchClock.Event : SearchClock.Arrival,
+            Clock = call[Clock.Name] == "arrival" ? SearchClock.Arrival : SearchClock.Event,
             Zone = zone,
             Since = since,
             Until = until,

@@ -8,7 +8,8 @@ using Massif.Storage;
 namespace Massif.Archive.Blocks;
 
 /// <summary>Builds the <see cref="BlockSummary"/> of one block after another. Not thread-safe.</summary>
-internal sealed class BlockSummaryBuilder
+/// <param name="clock">The clock of its groups. A stored summary has the arrival.</param>
+internal sealed class BlockSummaryBuilder(EventClock clock = EventClock.Arrival)
 {
     private const long Minute = 60_000_000_000;
     private const int GroupsMax = 8_192;
@@ -43,7 +44,7 @@ internal sealed class BlockSummaryBuilder
     public void Add(in EventView view, bool isLikePrevious)
     {
         if (_isAbandoned) return;
-        var (time, mask) = (view.ArrivalTime, view.Mask);
+        var (time, mask) = (view.TimeOn(clock), view.Mask);
         if (_events++ == 0 || !isLikePrevious || time / Minute != _minute) SelectGroup(view, time);
         ref var group = ref CollectionsMarshal.AsSpan(_groups)[_group];
         group = new(Math.Min(group.FirstTime, time), Math.Max(group.LastTime, time), group.Kind, group.Events + 1);

@@ -79,6 +79,8 @@ internal sealed class ColdFile : ArchiveFile
         return new(reader, entry, [new(head, default)], null, CancellationToken.None) { _failure = failure };
     }
 
+    public override TimeBounds KnownEventTimes => _reader.EventTimesOf(Entry);
+
     public override void Charge(long bytes) => ReadMeter.Current?.Charge(bytes);
 
     public override bool IsPermanent(IOException failure) => false; // The reader has recorded a loss.

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Events;
 
 namespace Massif.Archive;
 
@@ -29,6 +30,14 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null,
 
     /// <summary>Gets the bounds of the events' own times in the objects.</summary>
     public OwnTimesIndex OwnTimes { get; } = new(directory);
+
+    /// <summary>Returns bounds of the event times in an object, as far as they are known without reading.</summary>
+    /// <remarks>The bounds that earlier releases have recorded leave out the arrival of events that are stamped in the future.</remarks>
+    public TimeBounds EventTimesOf(ColdObject entry)
+    {
+        var own = OwnTimes.Of(entry.Hash);
+        return own with { First = Math.Min(own.First, entry.Earliest) };
+    }
 
     /// <summary>Gets which blocks of altered objects can still be read.</summary>
     public ReadableBlocks Readable { get; } = new();

@@ -126,6 +126,7 @@ internal static class StoreMessages
         writer.Write(stages.Context.Now ?? 0);
         writer.Write(stages.Context.Span);
         writer.Write(stages.Context.IsExact);
+        writer.Write(stages.Context.IsByEventTime);
         writer.Write(stages.Context.Zone.ToString());
     }
 
@@ -154,6 +155,7 @@ internal static class StoreMessages
         var context = new StageContext(reader.ReadInt64(), reader.ReadInt64())
         {
             IsExact = reader.ReadBoolean(),
+            IsByEventTime = reader.ReadBoolean(),
             Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),
         };
         return StagePlan.Parse(text, context);

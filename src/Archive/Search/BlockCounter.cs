@@ -13,9 +13,9 @@ namespace Massif.Archive.Search;
 /// </summary>
 internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, BlockCache cache)
 {
-    private const string SummaryKey = "summary";
     private const int CacheBytesPerNewEvent = 32; // With a larger backlog, the summaries of new blocks would not stay in the cache.
 
+    private readonly string _summaryKey = $"summary {question.Clock}";
     private readonly SearchField? _field = question.CountedField;
     private readonly ConcurrentStack<SummaryCounter> _counters = []; // Idle ones, with their buffers.
     private readonly ConcurrentStack<BlockSummaryBuilder> _builders = [];
@@ -37,6 +37,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     public byte[] Count(ArchiveBlock block, CancellationToken cancel)
     {
         block = question.OnClock(block);
+        if (question.Clock == EventClock.Event && !question.EventRange.Overlaps(block.Head.Times)) return new TallyBuilder().Build();
         if (block.Erased is not null) return Scan(block, cancel);
         if (_field is null && question.Where is null && IsOneInterval(block.Head) && scan.Covers(block.Head))
         {
@@ -45,11 +46,10 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
             return all.Build();
         }
 
-        // A summary groups events by their arrival.
-        if (question.Clock == EventClock.Arrival && (IsNew(block) ? Summarize(block, cancel) : block.ReadSummary()) is { } summary)
+        if (question.Clock != EventClock.Own && (IsNew(block) ? Summarize(block, cancel) : block.ReadSummary()) is { } summary)
         {
             if (!_counters.TryPop(out var counter)) counter = new(question, scan.Kinds);
-            var counted = counter.Count(summary, block.Head);
+            var counted = counter.Count(summary, block.Head, isOnClock: IsNew(block) || question.Clock == EventClock.Arrival);
             _counters.Push(counter);
             if (counted is not null) return counted;
             if (IsNew(block)) block = block with { Head = WithTimes(block.Head, summary) };
@@ -92,9 +92,9 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     private BlockSummary? Summarize(ArchiveBlock block, CancellationToken cancel)
     {
         if (!_summarizesNewBlocks) return null;
-        if (cache.Find(block, SummaryKey) is not { } bytes)
+        if (cache.Find(block, _summaryKey) is not { } bytes)
         {
-            if (!_builders.TryPop(out var builder)) builder = new();
+            if (!_builders.TryPop(out var builder)) builder = new(question.Clock);
             var unpacker = new BatchUnpacker();
             foreach (var placed in block.ReadBatches())
             {
@@ -104,7 +104,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
                 builder.Add(batch);
             }
 
-            cache.Add(block, SummaryKey, bytes = builder.Build().ToArray());
+            cache.Add(block, _summaryKey, bytes = builder.Build().ToArray());
             _builders.Push(builder);
         }
 

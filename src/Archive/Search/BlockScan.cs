@@ -34,10 +34,13 @@ internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = n
     /// <summary>Gets a callback for the batches of each such table, in their order among the events that come singly.</summary>
     public TakeBatch? TakeBatch { get; init; }
 
+    /// <summary>Gets a callback for the event times that can still change the result. Other events may be left out.</summary>
+    public Func<TimeBounds>? Wanted { get; init; }
+
     /// <summary>Gets whether the rows of shaped columns are taken without their order.</summary>
     public bool TakesRowsAtOnce => TakeTable is not null || (Fields is not null && TakeAlike is not null);
 
-    /// <summary>Gets the fields that <see cref="EventView.ArrivalTime"/> reads.</summary>
+    /// <summary>Gets the fields that <see cref="EventView.TimeOn"/> reads.</summary>
     public static FieldSet Times { get; } = FieldSet.Of(EventField.Time, EventField.TimeObserved);
 }
 
@@ -73,6 +76,7 @@ internal sealed class BlockScan
         (_earliest, _latest) = (firsts.Min(), firsts.Max());
         _ownTimes = question.OwnTimes;
         var wanted = blocks.Where(block => MayHave(block.Head) && _ownTimes.Overlaps(block.KnownOwnTimes));
+        if (question.Clock == EventClock.Event) wanted = wanted.Where(block => question.EventRange.Overlaps(block.KnownEventTimes));
         _isBackwards = question is { NewestFirst: true, Result: SearchResult.Events };
         Blocks = _isBackwards ? [.. wanted.OrderByDescending(block => block.Head.Last)] : [.. wanted];
     }
@@ -82,6 +86,15 @@ internal sealed class BlockScan
 
     /// <summary>Gets the condition as a test of kinds; null if all match.</summary>
     public KindTest? Kinds { get; }
+
+    /// <summary>Returns the first <see cref="Blocks"/>, until none of the rest can have an event time that is still wanted.</summary>
+    public IEnumerable<ArchiveBlock> While(Func<TimeBounds> wanted)
+    {
+        var rest = new TimeBounds[Blocks.Count + 1];
+        rest[^1] = TimeBounds.None;
+        for (var i = Blocks.Count - 1; i >= 0; i--) rest[i] = rest[i + 1].Union(Blocks[i].KnownEventTimes);
+        return Blocks.TakeWhile((_, i) => rest[i].Overlaps(wanted()));
+    }
 
     /// <summary>Returns whether all events of a block are within the positions and times of the question.</summary>
     /// <param name="head">Its head, after <see cref="SearchQuestion.OnClock"/>.</param>
@@ -125,13 +138,16 @@ internal sealed class BlockScan
     public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel, TakeKind? takeKind = null, Needs needs = default)
     {
         if (_ownTimes != TimeBounds.All && !_ownTimes.Overlaps(block.ReadOwnTimes())) return;
+        var times = _question.EventRange.Intersect(needs.Wanted?.Invoke() ?? TimeBounds.All);
+        if (times != TimeBounds.All && !(times.Overlaps(block.KnownEventTimes) && times.Overlaps(block.ReadEventTimes()))) return;
+        var wanted = needs.Wanted;
 
         // The late mark depends on the batch, which a shape does not know.
         var testsLate = _onColumns?.Reads.Has(EventField.Late) is true;
         if (testsLate || needs.Fields?.Has(EventField.Late) is true)
             needs = new(needs.Fields is null ? null : FieldSet.Union(needs.Fields, Needs.Times, _onColumns?.Reads ?? FieldSet.None));
         if (!_tables.TryPop(out var table)) table = new(_question, testsLate ? null : _onColumns);
-        table.Cancel = cancel;
+        (table.Cancel, table.Wanted) = (cancel, wanted);
         table.Erased = block.Erased;
         if (block.Erased is { } erased) take = Skipping(erased, take);
         if (block.IsSegment) ReadSegment(block, table, take, needs);

@@ -64,6 +64,7 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     public bool NewestFirst { get; init; }
 
     /// <summary>Gets the place from which events are returned, in the order that is asked for; null for the beginning.</summary>
+    /// <remarks>In the order of time, it applies only to the events at the first instant of the range.</remarks>
     public FeedPlace? From { get; init; }
 
     /// <summary>Gets the field for <see cref="SearchResult.Values"/>.</summary>
@@ -72,7 +73,7 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets the field by whose most frequent values <see cref="SearchResult.Times"/> are split; null for none.</summary>
     public SearchField? SplitBy { get; init; }
 
-    /// <summary>Gets the field by which <see cref="SearchResult.Events"/> are sorted; null for the order of the feed.</summary>
+    /// <summary>Gets the field by which <see cref="SearchResult.Events"/> are sorted; null for the order of the clock.</summary>
     public SearchField? SortBy { get; init; }
 
     /// <summary>Gets whether only the likely top values are counted if there are very many.</summary>
@@ -120,7 +121,13 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     internal byte[]? Pass { get; private init; }
 
     /// <summary>Gets bounds of the arrival of matching events.</summary>
-    internal TimeBounds ArrivalTimes => TimesOn(EventClock.Arrival);
+    internal TimeBounds ArrivalTimes => Clock == EventClock.Event ? EventTimes.ArrivalsSince(Since) : TimesOn(EventClock.Arrival);
+
+    /// <summary>Gets bounds of the event time of matching events.</summary>
+    internal TimeBounds EventRange => TimesOn(EventClock.Event);
+
+    /// <summary>Gets whether it returns events in the order of their event times.</summary>
+    internal bool IsInTimeOrder => this is { Result: SearchResult.Events, Clock: EventClock.Event, SortBy: null };
 
     /// <summary>Gets bounds of the own time of matching events, from the range and the condition.</summary>
     internal TimeBounds OwnTimes => TimesOn(EventClock.Own).Intersect(Where?.OwnTimes ?? TimeBounds.All);
@@ -144,6 +151,20 @@ public sealed record SearchQuestion(ulong First, ulong Last)
         ulong Narrow(ulong own) => own > last ? long.MaxValue : Math.Max(own, first);
     }
 
+    /// <summary>Returns the same question about some of its times.</summary>
+    public SearchQuestion During(TimeBounds times) =>
+        this with { Since = Math.Max(Since, times.First), Until = times.Last < Until ? times.Last + 1 : Until };
+
+    /// <summary>Returns the question for the page that begins at a cursor in the order of time.</summary>
+    public SearchQuestion StartingAt(TimeCursor cursor) =>
+        During(NewestFirst ? new(long.MinValue, cursor.Time) : new(cursor.Time, long.MaxValue)) with { From = cursor.Place };
+
+    /// <summary>Returns whether an event was on an earlier page, in the order of the feed.</summary>
+    internal bool IsBeforePage(FeedPlace place) => From is { } from && (NewestFirst ? place > from : place < from);
+
+    /// <summary>Returns the same in the order of time.</summary>
+    internal bool IsBeforePage(long time, FeedPlace place) => time == (NewestFirst ? Until - 1 : Since) && IsBeforePage(place);
+
     /// <summary>Returns the start of the interval that contains a time; 0 if the result has no intervals.</summary>
     internal long IntervalOf(long time) => Result == SearchResult.Times ? time - (((time % Step) + Step) % Step) : 0;
 
@@ -152,9 +173,14 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     internal ArchiveBlock OnClock(ArchiveBlock block)
     {
         if (Clock == EventClock.Arrival) return block;
-        var times = block.ReadOwnTimes();
+        var times = Clock == EventClock.Own ? block.ReadOwnTimes() : EventTimesOf(block);
         return block with { Head = block.Head with { FirstTime = times.First, LastTime = times.Last } };
     }
+
+    private TimeBounds EventTimesOf(ArchiveBlock block) =>
+        Result != SearchResult.Times && block.KnownEventTimes is var known && known.First >= Since && known.Last < Until
+            ? known
+            : block.ReadEventTimes();
 
     private TimeBounds TimesOn(EventClock clock) => clock == Clock ? TimeBounds.Between(Since, Until) : TimeBounds.All;
 }

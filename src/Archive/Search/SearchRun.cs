@@ -20,6 +20,9 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
     private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly BlockScan _scan = new(blocks, question);
+    private readonly TimeWindow _window = new();
+
+    private bool IsSorted => question.SortBy is not null || question.IsInTimeOrder;
 
     private BlockCounter Counter => LazyInitializer.EnsureInitialized(ref field, () => new(_scan, question, cache ?? new(0)));
 
@@ -34,7 +37,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
             case var _ when question.Pass is { } pass:
                 json.WriteBase64String("part", ToPart(pass, cancel) is { Length: <= PartialResult.MaxPartBytes } part ? part : []);
                 break;
-            case SearchResult.Events when question.SortBy is not null: Sorted(cancel).Write(json, isFull); break;
+            case SearchResult.Events when IsSorted: Sorted(cancel).Write(json, isFull); break;
             case SearchResult.Events: EventPage.Write(json, InOrder(cancel), question.Limit, isFull); break;
             case SearchResult.Table: Stages.Write(json, isFull, cancel); break;
             case SearchResult.Fields: FieldSearch.Write(json, blocks, question, cancel); break;
@@ -44,7 +47,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         json.WriteEndObject();
     }
 
-    /// <summary>Writes the JSON of every matching event. The limits of a response do not apply.</summary>
+    /// <summary>Writes the JSON of every matching event, in the order of the feed. The limits of a response do not apply.</summary>
     public void Export(Action<byte[]> write, CancellationToken cancel)
     {
         foreach (var (_, json) in InOrder(_scan.Blocks.Select(block => Events(block, int.MaxValue, long.MaxValue, cancel)))) write(json);
@@ -62,7 +65,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
 
         var events = Events(block, cancel);
         BlockResults.WriteEvents(writer, events);
-        return question.SortBy is null ? events.Count : 0;
+        return IsSorted ? 0 : events.Count;
     }
 
     private void WritePlace(Utf8JsonWriter json, in EventView view, EventId id, ulong position)
@@ -109,7 +112,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         {
             if (question.Result == SearchResult.Table) return Stages.ToPart(cancel);
             if (question.Result != SearchResult.Events) return Count(sums, cancel) ? sums.ToPart() : [];
-            if (question.SortBy is not null) return FoundEvent.ToPart(Sorted(cancel).ToList());
+            if (IsSorted) return FoundEvent.ToPart(Sorted(cancel).ToList());
             var page = new EventPage(question.Limit, ReserveMemory);
             using var events = InOrder(cancel).GetEnumerator();
             while (!page.IsComplete && events.MoveNext()) page.Add(new(events.Current.Place, events.Current.Json, []));
@@ -144,7 +147,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
     }
 
     private List<FoundEvent> Events(ArchiveBlock block, CancellationToken cancel) =>
-        question.SortBy is { } field ? Sort(block, field, cancel) : Events(block, question.Limit, BytesPerBlockMax, cancel);
+        IsSorted ? Sort(block, question.SortBy, cancel) : Events(block, question.Limit, BytesPerBlockMax, cancel);
 
     private List<FoundEvent> Events(ArchiveBlock block, int limit, long bytesMax, CancellationToken cancel)
     {
@@ -152,7 +155,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
             var place = new FeedPlace(batch.Position, index);
-            if (question.From is { } from && (question.NewestFirst ? place > from : place < from)) return true;
+            if (question.IsBeforePage(place)) return true;
             found.Add(new(place, ToJson(view, batch, index, buffer), []));
             bytes += buffer.WrittenCount;
             if (bytes > ISearchTurn.SmallBytes) question.Turn?.ReserveMemory();
@@ -163,27 +166,38 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return found;
     }
 
-    private List<FoundEvent> Sort(ArchiveBlock block, SearchField field, CancellationToken cancel)
+    /// <summary>Returns the first events of a block in the order of a field, or of time for null.</summary>
+    private List<FoundEvent> Sort(ArchiveBlock block, SearchField? field, CancellationToken cancel)
     {
         var (sorted, buffer, keyBuffer) = (NewSorted(), new ArrayBufferWriter<byte>(), new byte[SearchField.BufferBytes]);
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
             var place = new FeedPlace(batch.Position, index);
-            var key = field.ReadSortKey(view, keyBuffer);
-            if (sorted.Accepts(key, place)) sorted.Add(new(place, ToJson(view, batch, index, buffer), key.ToArray()));
+            if (field is null && (!_window.Read().Has(view.EventTime) || question.IsBeforePage(view.EventTime, place))) return true;
+            var key = field is null ? SortedEvents.KeyOf(view.EventTime, keyBuffer) : field.ReadSortKey(view, keyBuffer);
+            if (!sorted.Accepts(key, place)) return true;
+            sorted.Add(new(place, ToJson(view, batch, index, buffer), key.ToArray()));
+            _window.Narrow(sorted.WantedTimes);
             return true;
         }
 
-        _scan.Read(block, Take, cancel);
+        _scan.Read(block, Take, cancel, needs: new(Fields: null) { Wanted = field is null ? _window.Read : null });
         return sorted.ToList();
     }
 
-    private SortedEvents NewSorted() => new(question.Limit, question.NewestFirst, ReserveMemory);
+    private SortedEvents NewSorted() => new(question.Limit, question.NewestFirst, ReserveMemory) { IsByTime = question.IsInTimeOrder };
 
     private SortedEvents Sorted(CancellationToken cancel)
     {
         var sorted = NewSorted();
-        foreach (var found in Each(Events, BlockResults.ReadEvents, cancel)) found.ForEach(sorted.Add);
+        using var parts = Each(Events, BlockResults.ReadEvents, cancel).GetEnumerator();
+        foreach (var _ in question.IsInTimeOrder ? _scan.While(_window.Read) : _scan.Blocks)
+        {
+            parts.MoveNext();
+            parts.Current.ForEach(sorted.Add);
+            _window.Narrow(sorted.WantedTimes);
+        }
+
         return sorted;
     }
 

@@ -19,12 +19,14 @@ internal sealed class StageSearch
 
     private readonly SearchQuestion _question;
     private readonly BlockScan _scan;
+    private readonly TimeWindow? _window;
     private volatile bool _hasLargeParts, _hasCostlyParts;
 
     public StageSearch(IReadOnlyList<ArchiveBlock> blocks, SearchQuestion question)
     {
         var run = new StageRun(question.Stages!, question.Limit, question.Cursor, _ => { });
-        _question = question with { Last = Math.Min(question.Last, run.LastPosition) };
+        _question = question.During(run.WantedTimes) with { Last = Math.Min(question.Last, run.LastPosition) };
+        _window = run.KeepsLatestRows ? new() : null;
         _scan = new(blocks, _question with { Result = SearchResult.Events, NewestFirst = run.PrefersNewestFirst });
     }
 
@@ -74,12 +76,14 @@ internal sealed class StageSearch
     {
         var run = NewRun(isWhole: true, cancel);
         using var parts = RemoteScan.Each(_scan.Blocks, _question, Reduce, BlockResults.ReadBytes, cancel).GetEnumerator();
-        foreach (var block in _scan.Blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
+        var blocks = _window is null ? _scan.Blocks : _scan.While(_window.Read);
+        foreach (var block in blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
         {
             parts.MoveNext();
             if (parts.Current.Length > CostlyPartBytes && run.CountsDistinct) _hasCostlyParts = true;
             if (parts.Current.Length > 0) run.Merge(parts.Current);
             else Read(block, run, long.MaxValue, cancel);
+            _window?.Narrow(run.WantedTimes);
             if (_question.Pass is not null && run.OutgrowsPart(MayAbridge)) break;
         }
 
@@ -105,6 +109,7 @@ internal sealed class StageSearch
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
             run.Add(view, new(batch.Position, index), new(batch.Edge, batch.Incarnation, batch.Seq, index));
+            _window?.Narrow(run.WantedTimes);
             return run.Bytes <= bytesMax && batch.Position >= run.FirstPosition;
         }
 
@@ -114,7 +119,8 @@ internal sealed class StageSearch
             return run.Bytes <= bytesMax;
         }
 
-        _scan.Read(block, Take, cancel, needs: new(run.Reads) { TakeTable = run.TakesRepeats ? TakeTable : null });
+        Func<TimeBounds>? wanted = _window is null ? null : _window.Read;
+        _scan.Read(block, Take, cancel, needs: new(run.Reads) { TakeTable = run.TakesRepeats ? TakeTable : null, Wanted = wanted });
         return run.Bytes <= bytesMax;
     }
 }

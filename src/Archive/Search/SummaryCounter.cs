@@ -17,11 +17,16 @@ internal sealed class SummaryCounter(SearchQuestion question, KindTest? test)
     private readonly HashSet<int> _undecided = []; // The groups whose kind does not decide the condition.
     private readonly ArrayBufferWriter<byte> _tally = new(), _list = new();
     private int[] _counts = [];
+    private TimeBounds? _blockTimes;
 
     /// <summary>Returns the tally; null if the events have to be read.</summary>
+    /// <param name="summary">The summary.</param>
+    /// <param name="head">The head of its block, after <see cref="SearchQuestion.OnClock"/>.</param>
+    /// <param name="isOnClock">Whether its groups have their times on the question's clock. If not, those of the head count.</param>
     /// <exception cref="IOException">The summary cannot be read, or is damaged.</exception>
-    public byte[]? Count(BlockSummary summary, BlockHead head)
+    public byte[]? Count(BlockSummary summary, BlockHead head, bool isOnClock)
     {
+        _blockTimes = isOnClock ? null : head.Times;
         _kinds.Clear();
         _intervals.Clear();
         _undecided.Clear();
@@ -31,10 +36,10 @@ internal sealed class SummaryCounter(SearchQuestion question, KindTest? test)
         {
             var (matches, value) = _kinds[group.Kind];
             _intervals.Add(null);
-            if (matches is false || group.LastTime < question.Since || group.FirstTime >= question.Until) continue;
-            var interval = question.IntervalOf(group.FirstTime);
-            if (group.FirstTime < question.Since || group.LastTime >= question.Until
-                || interval != question.IntervalOf(group.LastTime)) return null;
+            var (first, last) = _blockTimes ?? new(group.FirstTime, group.LastTime);
+            if (matches is false || last < question.Since || first >= question.Until) continue;
+            var interval = question.IntervalOf(first);
+            if (first < question.Since || last >= question.Until || interval != question.IntervalOf(last)) return null;
             if (matches is null)
             {
                 _undecided.Add(_intervals.Count - 1);
@@ -104,7 +109,7 @@ internal sealed class SummaryCounter(SearchQuestion question, KindTest? test)
                 if (_hasColumn || value is not null) CountList.Write(_list, _hasColumn ? status : value, count);
             }
 
-            if (events > 0) Tally.Write(_tally, question.IntervalOf(group.FirstTime), events, _list.WrittenSpan);
+            if (events > 0) Tally.Write(_tally, question.IntervalOf(_blockTimes?.First ?? group.FirstTime), events, _list.WrittenSpan);
         }
 
         return true;

@@ -32,6 +32,9 @@ internal sealed class TableScan
     /// <summary>Gets or sets the events that never match; null for none.</summary>
     public ErasedSet? Erased { get; set; }
 
+    /// <summary>Gets or sets <see cref="Needs.Wanted"/>.</summary>
+    public Func<TimeBounds>? Wanted { get; set; }
+
     /// <summary>Selects the matching rows of the table, and returns whether there are any.</summary>
     /// <param name="places">Its batches; null if the question is about all their positions, and none has erased events.</param>
     public bool Select(List<(PlacedBatch Placed, int Number)>? places)
@@ -64,12 +67,16 @@ internal sealed class TableScan
     {
         var ((first, end), untested) = (Table.EventsOf(number), _filter is null ? _question.Where : null);
         ReadOnlySpan<long> order = Table.Order[first..end], rows = Table.Rows[first..end];
+        var times = Wanted?.Invoke() ?? TimeBounds.All;
+        var hasWindow = times != TimeBounds.All;
         for (var (index, step) = isBackwards ? (order.Length - 1, -1) : (0, 1); (uint)index < (uint)order.Length; index += step)
         {
             if (!_rows[order[index]].Has((int)rows[index])) continue;
+            if (hasWindow && !Table.Shapes[(int)order[index]].HappenedIn((int)rows[index], times)) continue;
             Pace();
             var view = Table.Shapes[(int)order[index]].Read((int)rows[index], fields) with { Cutoff = placed.Cutoff };
             if (untested?.Holds(view) is not false && !take(view, placed, placed.NumberOf(index))) return false;
+            if (Wanted is not null) hasWindow = (times = Wanted()) != TimeBounds.All;
         }
 
         return true;

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text;
-using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 using Massif.Events;
 
@@ -27,12 +26,14 @@ internal static class ConnectionRows
     /// <param name="events">The events.</param>
     /// <param name="columns">The indexes of the wanted columns.</param>
     /// <param name="hasTime">Whether the statement uses the time, so that only rows of the same minute can be merged.</param>
-    public static IEnumerable<ReadOnlyMemory<byte>> Read(OrderedRows events, byte[] columns, bool hasTime)
+    /// <param name="clock">The clock of that time.</param>
+    public static IEnumerable<ReadOnlyMemory<byte>> Read(OrderedRows events, byte[] columns, bool hasTime, EventClock clock)
     {
         var (pending, row) = (new Dictionary<Connection, long>(), new ArrayBufferWriter<byte>());
         var fields =
             FieldSet.Of(EventField.SourceAddress, EventField.DestinationAddress, EventField.DestinationPort, EventField.Attributes);
-        using var found = events.Read(Encode, FieldSet.Union(fields, Needs.Times)).GetEnumerator();
+        using var found = events.Read((rows, in view, in _, _) => Encode(rows, view, clock), FieldSet.Union(fields, Needs.Times))
+            .GetEnumerator();
         do
         {
             pending.Clear();
@@ -47,12 +48,12 @@ internal static class ConnectionRows
         while (pending.Count == MaxPending);
     }
 
-    private static void Encode(ArrayBufferWriter<byte> rows, in EventView view, in PlacedBatch batch, int index)
+    private static void Encode(ArrayBufferWriter<byte> rows, in EventView view, EventClock clock)
     {
         if (!view.TryGetAddress(EventField.SourceAddress, out var source)
             || !view.TryGetAddress(EventField.DestinationAddress, out var destination)
             || !view.TryGetNumber(EventField.DestinationPort, out var port)) return;
-        var key = new Connection(source, destination, view.ArrivalTime / Minute * Minute, port, TransportOf(view.Attributes));
+        var key = new Connection(source, destination, view.TimeOn(clock) / Minute * Minute, port, TransportOf(view.Attributes));
         rows.Write(MemoryMarshal.AsBytes<(Connection, long)>([(key, view.TryGetNumber(EventField.Count, out var count) ? count : 1)]));
     }
 

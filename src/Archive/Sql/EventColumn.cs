@@ -29,7 +29,7 @@ internal sealed record EventColumn(string Name, ColumnType Type, EventField? Fie
 
     /// <summary>Gets all columns in the order of the table.</summary>
     /// <remarks>
-    /// A field has its ECS name with underscores instead of dots, so that SQL needs no quotes. <c>time</c> is the time that rules use.
+    /// A field has its ECS name with underscores instead of dots, so that SQL needs no quotes. <c>time</c> is on the search's clock.
     /// </remarks>
     public static ImmutableArray<EventColumn> All { get; } =
     [

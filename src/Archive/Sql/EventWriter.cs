@@ -11,7 +11,8 @@ namespace Massif.Archive.Sql;
 /// <summary>Writes events as rows that have only the wanted columns; not thread-safe.</summary>
 /// <param name="columns">The columns.</param>
 /// <param name="labels">The labels to keep; empty for all.</param>
-internal sealed class EventWriter(EventColumn[] columns, string[] labels) : IDisposable
+/// <param name="clock">The clock of the column <c>time</c>.</param>
+internal sealed class EventWriter(EventColumn[] columns, string[] labels, EventClock clock) : IDisposable
 {
     private readonly byte[][] _wanted = [.. labels.Select(Encoding.UTF8.GetBytes)];
     private readonly ArrayBufferWriter<byte> _labels = new();
@@ -44,7 +45,7 @@ internal sealed class EventWriter(EventColumn[] columns, string[] labels) : IDis
     {
         switch (columns[column].Name)
         {
-            case EventColumn.Time: rows.Set(column, Finite(view.ArrivalTime)); break;
+            case EventColumn.Time: rows.Set(column, Finite(view.TimeOn(clock))); break;
             case EventColumn.Position: rows.Set(column, (long)batch.Position); break;
             case EventColumn.Edge: rows.Set(column, Encoding.UTF8.GetBytes(batch.Edge)); break;
             default:

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
+using Massif.Events;
 using Massif.Query.Results;
 
 namespace Massif.Archive.Sql;
@@ -104,9 +105,10 @@ internal static partial class SqlSearch
         if (isConnections) SendTable(worker, ConnectionRows.Table, ConnectionRows.Columns);
         else SendTable(worker, "events", columns, step, question.Limit + 1); // One more shows that there are more.
         var events = new OrderedRows(new(blocks, question), question.Turn, cancel);
+        var clock = question.Clock == EventClock.Event ? EventClock.Event : EventClock.Arrival; // As earlier releases have it.
         using var chunks = new ChunkSource(request => question.PartialRows is { } rows ? PartialRows.Read(rows, request.Columns)
-            : isConnections ? ConnectionRows.Read(events, request.Columns, columns.Exists(column => column.Name == EventColumn.Time))
-            : ReadEvents(events, columns, request));
+            : isConnections ? ConnectionRows.Read(events, request.Columns, columns.Exists(column => column.Name == EventColumn.Time), clock)
+            : ReadEvents(events, columns, request, clock));
         readRows(worker, chunks);
         onPeakMemory?.Invoke(worker.PeakBytes);
     }
@@ -139,9 +141,10 @@ internal static partial class SqlSearch
         return columns.Count > 0 ? columns : [EventColumn.All[0]]; // A table needs one.
     }
 
-    private static IEnumerable<ReadOnlyMemory<byte>> ReadEvents(OrderedRows events, List<EventColumn> columns, ScanRequest request)
+    private static IEnumerable<ReadOnlyMemory<byte>> ReadEvents(
+        OrderedRows events, List<EventColumn> columns, ScanRequest request, EventClock clock)
     {
-        using var writer = new EventWriter([.. request.Columns.Select(index => columns[index])], request.Labels);
+        using var writer = new EventWriter([.. request.Columns.Select(index => columns[index])], request.Labels, clock);
         foreach (var row in events.Read(writer.Write, writer.Reads)) yield return row;
     }
 

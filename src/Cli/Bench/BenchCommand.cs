@@ -23,7 +23,7 @@ internal static class BenchCommand
         "broadcast-4", "broadcast-7", "whole-way", "whole-way-3-paths", "delivered", "delivered-zstd", "faults", "relay-faults",
         "paths", "coder", "urgent", "forwarding", "broker", "idle", "archive", "intel", "dashboard", "logs-mixed", "logs-json",
         "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
-        "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "soak", "aged",
+        "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "scale-late", "soak", "aged",
         "growth", "queries", "slices", "history", "processors", "tenants", "scale",
     ];
 

@@ -56,7 +56,7 @@ internal sealed class ExportSelection
         return new(1, long.MaxValue)
         {
             Where = filter,
-            Clock = parse.GetValue(_times.Clock) == SearchClock.Event ? EventClock.Own : EventClock.Arrival,
+            Clock = parse.GetValue(_times.Clock) == SearchClock.Event ? EventClock.Event : EventClock.Arrival,
             Since = NanosecondsOf(parse.GetValue(_since)) ?? long.MinValue,
             Until = NanosecondsOf(parse.GetValue(_until)) ?? long.MaxValue,
         };

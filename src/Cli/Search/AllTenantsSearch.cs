@@ -40,8 +40,6 @@ internal sealed class AllTenantsSearch(
         }
     }
 
-    private static DateTimeOffset TimeOf(JsonElement one) => one.GetProperty("event.created").GetDateTimeOffset();
-
     // A stage or a tenant's lookup table can put any value into the field, and the row would then name another tenant.
     private static string WithTenant(JsonElement item, string tenant)
     {
@@ -117,7 +115,7 @@ internal sealed class AllTenantsSearch(
         async Task AdvanceAsync(int tenant, IAsyncEnumerator<JsonElement> events)
         {
             if (!await events.MoveNextAsync()) return;
-            var ticks = TimeOf(events.Current).UtcTicks;
+            var ticks = SearchWarnings.OrderTimeOf(events.Current, request.Clock).UtcTicks;
             heads.Enqueue((tenant, events), (request.NewestFirst ? -ticks : ticks, tenant));
         }
     }

@@ -32,7 +32,7 @@ internal sealed class ClockOptions
     {
         var option = new Option<SearchClock>("--clock")
         {
-            Description = "The time that --since and --until apply to: arrival (default), or event for @timestamp.",
+            Description = "The time that ranges and the order use: event, when it happened (default), or arrival.",
             HelpName = "CLOCK",
             CustomParser = result =>
             {

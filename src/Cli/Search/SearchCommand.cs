@@ -101,7 +101,7 @@ internal static class SearchCommand
             "massif search \"198.51.100.77 | stats count() by massif.tenant\" --tenant all",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
             "massif search \"process.name:api | stats p99(labels.took_ms) by labels.route\"",
-            "massif search \"user.name:deploy | sort @timestamp\" --clock event --since yesterday --timezone Europe/Berlin",
+            "massif search \"user.name:deploy | sort @timestamp\" --since yesterday --timezone Europe/Berlin",
             "massif search --since 1h --sql \"SELECT host_name, count(*) FROM events GROUP BY ALL\"",
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
     }

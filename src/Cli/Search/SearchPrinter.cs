@@ -168,7 +168,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
             // The newest ones are the same whatever came before them.
             if (all.NewestFirst && json.GetProperty("events").EnumerateArray().LastOrDefault() is { ValueKind: JsonValueKind.Object } last)
-                foreach (var warnings in Warnings) warnings.IgnoreBefore(last.GetProperty("event.created").GetDateTimeOffset());
+                foreach (var warnings in Warnings) warnings.IgnoreBefore(SearchWarnings.OrderTimeOf(last, all.Clock));
             await Error.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Result truncated to the {(all.NewestFirst ? "newest" : "oldest")} {wanted:N0} of the matching events. " +

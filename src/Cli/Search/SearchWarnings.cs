@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Text.Json;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -28,6 +29,13 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
 
     /// <summary>Gets whether part of the time range was not searched, for any reason.</summary>
     public bool HasGaps => Limits.Count > 0 || _lag is not null;
+
+    /// <summary>Returns the time by which a search on a clock has ordered an event.</summary>
+    public static DateTimeOffset OrderTimeOf(JsonElement found, SearchClock clock)
+    {
+        var times = FoundTimes.Of(found);
+        return DateTimeOffset.Parse(clock == SearchClock.Event ? times.Happened : times.Arrived, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Requests one page, and reports each faulty or unresponsive core once.</summary>
     public async Task<SearchAnswer> SearchAsync(SearchRequest page, CancellationToken cancel)

@@ -43,7 +43,7 @@ public sealed class ArchiveClient(VotingClient client)
         var scope = answer.Scope;
         var last = Math.Min(scope.Last, answer.Ranges.Select(range => range.SingleCoreUntil).DefaultIfEmpty().Max());
         if (answer.Json is null || last < Math.Max(1, scope.Channels.Values.Append(scope.First).Min())) return null;
-        var request = new SearchRequest { Limit = 1, NewestFirst = true, Clock = answer.Clock, Since = since, Scope = scope };
+        var request = new SearchRequest { Limit = 1, NewestFirst = true, Clock = SearchClock.Arrival, Since = since, Scope = scope };
         var newest = await client.SearchAsync(request with { From = $"{new FeedPlace(last, BatchBuilder.EventsMax)}" }, cancel);
         return newest.Json is not { } json ? new(null)
             : json.GetProperty("events").EnumerateArray()

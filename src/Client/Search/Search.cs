@@ -102,7 +102,7 @@ public sealed record SearchRequest
     /// <summary>Gets the condition in the language of rules; null for all events.</summary>
     public string? Where { get; init; }
 
-    /// <summary>Gets the clock of <see cref="Since"/>, <see cref="Until"/> and <see cref="SearchKind.Times"/>.</summary>
+    /// <summary>Gets the clock of <see cref="Since"/>, <see cref="Until"/>, <see cref="SearchKind.Times"/> and the order.</summary>
     public SearchClock Clock { get; init; }
 
     /// <summary>Gets the earliest time of an event; null for no limit.</summary>
@@ -192,6 +192,9 @@ public sealed record SearchRequest
     /// <summary>Gets whether the domain has <c>Feature.ExactStages</c>.</summary>
     internal bool HasExactStages { get; init; }
 
+    /// <summary>Gets whether the cores take a request without a clock for one by arrival, as they do below feature level 5.</summary>
+    internal bool OmitsArrival { get; init; }
+
     /// <summary>Gets the zone that the cores need to know.</summary>
     internal ZoneOffsets StageZone => ZoneOffsets.Of(Kind == SearchKind.Table ? Zone : null);
 
@@ -208,6 +211,7 @@ public sealed record SearchRequest
             return new(Nanoseconds(sent.Now) ?? 0, span)
             {
                 IsExact = HasExactStages,
+                IsByEventTime = HasExactStages && Clock == SearchClock.Event, // Both came with one level.
                 Range = StageSyntax.RangeFor(Nanoseconds(sent.Since) ?? long.MinValue, until, filter),
                 Zone = StageZone,
                 Tables = headers,
@@ -229,7 +233,7 @@ public sealed record SearchRequest
             Where = Where,
             Since = Since is { } since ? TimeOf(since) : null,
             Until = Until is { } until ? TimeOf(until) : null,
-            Clock = Clock == SearchClock.Event ? SearchApi.EventClock : null,
+            Clock = Clock == SearchClock.Event ? SearchApi.EventClock : OmitsArrival ? null : SearchApi.ArrivalClock,
             Zone = StageZone.IsUtc ? null : StageZone.ToString(),
             Result = Word(Kind),
             Field = Kind == SearchKind.Values ? Field : null,

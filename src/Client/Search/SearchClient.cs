@@ -24,6 +24,15 @@ public static class SearchClient
         }
 
         if (request.Kind == SearchKind.Table) request = request with { HasExactStages = await client.HasExactStagesAsync(cancel) };
+
+        // The cores of earlier releases deny a gateway every request that names a clock.
+        var known = client.Options.Follower?.Current.FeatureLevel ?? client.Options.FeatureLevel;
+        if (request.Clock == SearchClock.Arrival && !Feature.EventTimes.IsAt(known))
+        {
+            var level = (await client.GetFeaturesAsync(cancel)).ActiveLevel ?? known;
+            request = request with { OmitsArrival = !Feature.EventTimes.IsAt(level) };
+        }
+
         var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, slicesLookups: true, cancel), cancel);
         var arrivedBefore = request.Clock == SearchClock.Arrival ? request.Until : null;
         return answer with { Clock = request.Clock, Since = request.Since, Until = arrivedBefore };
@@ -130,7 +139,7 @@ public static class SearchClient
     private static async Task<DateTimeOffset?> OldestAsync(
         this VotingClient client, SearchScope scope, string? where, CancellationToken cancel)
     {
-        var answer = await client.SearchAsync(new() { Limit = 1, Scope = scope, Where = where }, cancel);
+        var answer = await client.SearchAsync(new() { Clock = SearchClock.Arrival, Limit = 1, Scope = scope, Where = where }, cancel);
         return answer.Json?.GetProperty("events").EnumerateArray().FirstOrDefault() is { ValueKind: JsonValueKind.Object } oldest
             ? oldest.GetProperty("event.created").GetDateTimeOffset()
             : null;

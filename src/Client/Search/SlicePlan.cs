@@ -1,9 +1,14 @@
 using Massif.Contracts;
+using Massif.Events;
 
 namespace Massif.Client;
 
 /// <summary>A range of positions that f + 1 cores search.</summary>
-internal sealed record Slice(ulong First, ulong Last);
+internal sealed record Slice(ulong First, ulong Last)
+{
+    /// <summary>Gets the event times that it is limited to.</summary>
+    public TimeBounds Times { get; init; } = TimeBounds.All;
+}
 
 /// <summary>Where the events of a time range are. It affects only the speed of a search, because slices always cover its scope.</summary>
 /// <param name="Events">About how many there are.</param>

@@ -36,7 +36,7 @@ internal static class SliceResults
     public static PartialResult? For(SearchRequest request, SlicePlan plan, StageContext? lookups, CancellationToken cancel) =>
         request.Kind switch
         {
-            SearchKind.Events when request.SortBy is null => new EventPage(request.Limit),
+            SearchKind.Events when request.SortBy is null => new EventPage(request.Limit) { IsNewestFirst = request.NewestFirst },
             SearchKind.Events => new SortedEvents(request.Limit, request.NewestFirst),
             SearchKind.Count => new Aggregation(null, hasIntervals: false),
             SearchKind.Times when request.SplitBy is null => new Aggregation(null, hasIntervals: true),

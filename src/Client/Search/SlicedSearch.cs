@@ -35,7 +35,7 @@ internal sealed class SlicedSearch(
     private string? _pass;
     private int _passes, _merged, _reported;
     private bool _hasShownRows;
-    private TimeSpan _nextReport;
+    private TimeSpan _nextReport, _nextPreview;
 
     private TimeSpan Now => TimeProvider.System.GetElapsedTime(_began);
 
@@ -70,6 +70,7 @@ internal sealed class SlicedSearch(
             var before = _merged;
             if (await RunPassAsync(cancel) is not { } slice)
             {
+                if (_merged < _slices.Count && !_result!.IsComplete) continue; // The rest was cut again.
                 if (_result!.NextPass() is not { } pass) return await FinishAsync(_result, cancel);
                 BeginPass(Base64Url.EncodeToString(pass));
                 continue;
@@ -123,7 +124,7 @@ internal sealed class SlicedSearch(
         if (!IsNewestFirst) _slices.Reverse();
     }
 
-    /// <summary>Merges the remaining slices of a pass. Returns the first one that yields no part, if any.</summary>
+    /// <summary>Merges the remaining slices of a pass, or until they change. Returns the first one that yields no part, if any.</summary>
     private async Task<SliceVotes?> RunPassAsync(CancellationToken cancel)
     {
         var offset = _merged;
@@ -141,11 +142,37 @@ internal sealed class SlicedSearch(
             }
 
             _result.Merge(part);
-            if (++_merged == _slices.Count || _result.IsComplete) return null;
+            if (++_merged == _slices.Count || _result.IsComplete || TryCutByTime(_result)) return null;
         }
 
         Task<SearchReply> AskAsync(SliceAttempt attempt, CancellationToken end) => SearchReply.AskAsync(
             replicas[attempt.Core], request, ParametersFor(_result is null ? null : _slices[offset + attempt.Slice]), end);
+    }
+
+    /// <summary>Changes the remaining slices of a result in the order of time, any of which may have its first event.</summary>
+    /// <remarks>Cores skip the blocks that arrived before some times, so one request for all remaining positions is cheap.</remarks>
+    private bool TryCutByTime(PartialResult result)
+    {
+        if (result.WantedTimes != TimeBounds.All)
+        {
+            var rest = JoinRest(result.WantedTimes);
+            _slices = [.. _slices[.._merged], rest];
+            return true;
+        }
+
+        // The rows so far can be shown once no remaining slice has a later one.
+        if (request.OnProgress is null || Now < _nextPreview || result.PreviewSince is not (> long.MinValue and var since)) return false;
+        if (since > _slices[_merged].Times.Last) return false;
+        var earlier = _slices[_merged..].Select(slice => slice with { Times = new(long.MinValue, since - 1) });
+        _slices = [.. _slices[.._merged], JoinRest(new(since, long.MaxValue)), .. earlier];
+        _nextPreview = Now + ReportInterval;
+        return true;
+    }
+
+    private Slice JoinRest(TimeBounds times)
+    {
+        var rest = _slices[_merged..];
+        return new(rest.Min(slice => slice.First), rest.Max(slice => slice.Last)) { Times = rest[0].Times.Intersect(times) };
     }
 
     /// <summary>Returns what f + 1 cores make of partial rows: one part for some positions, or the response for null.</summary>
@@ -186,14 +213,18 @@ internal sealed class SlicedSearch(
     private SearchParameters ParametersFor(Slice? slice)
     {
         var range = slice is null ? SearchApi.WholeSlice : Invariant($"{slice.First}-{slice.Last}");
-        return request.ParametersFor(_scope) with { Slice = range, Pass = _pass, SearchId = _id };
+        var within = slice is null || slice.Times == TimeBounds.All ? null : Invariant($"{slice.Times.First}_{slice.Times.Last}");
+        return request.ParametersFor(_scope) with { Slice = range, Pass = _pass, Within = within, SearchId = _id };
     }
 
     private void Report()
     {
         if (request.OnProgress is not { } report || _merged == _reported || Now < _nextReport) return;
+        var next = _slices.ElementAtOrDefault(_merged)?.Times ?? TimeBounds.None;
+        if (next.First > long.MinValue) return; // That slice is short, and confirms the rows.
         (_reported, _nextReport) = (_merged, Now + ReportInterval);
-        JsonElement? preview = _result!.Preview() is { } rows ? SliceResults.ToJson(rows) : null;
+        var isConfirmed = _result!.PreviewSince is not { } since || since > next.Last;
+        JsonElement? preview = isConfirmed && _result.Preview() is { } rows ? SliceResults.ToJson(rows) : null;
         var progress = new SearchProgress(_merged, _slices.Count, _passes, preview);
         _hasShownRows |= progress.Rows.Any();
         report(progress);

@@ -15,8 +15,11 @@ public static class SearchApi
     /// <summary>The <c>slice</c> that returns the ordinary response.</summary>
     public const string WholeSlice = "all";
 
-    /// <summary>The <c>clock</c> for the event's own time.</summary>
+    /// <summary>The <c>clock</c> for when an event happened.</summary>
     public const string EventClock = "event";
+
+    /// <summary>The <c>clock</c> for when it arrived.</summary>
+    public const string ArrivalClock = "arrival";
 
     /// <summary>The maximum length of <c>pass</c>.</summary>
     public const int MaxPassLength = 8_192;
@@ -114,8 +117,8 @@ public static class SearchApi
 /// <param name="Pass">What a slice counts in a further pass, in base64url.</param>
 /// <param name="SearchId">A random number that the slices of one search share, so that they get one audit record.</param>
 /// <param name="Clock">
-/// The clock of <c>since</c>, <c>until</c> and <c>times</c>. <c>arrival</c>, the default, is the time that rules use. <c>event</c> is
-/// <c>@timestamp</c>.
+/// The clock of <c>since</c>, <c>until</c>, <c>times</c> and the order of events. <c>event</c> is <c>@timestamp</c>, or the arrival if that
+/// lies in the future. It is the default from feature level 5. At lower levels, events are always in the order of <c>arrival</c>.
 /// </param>
 /// <param name="Zone">
 /// The time zone of days, weeks and times without one, in minutes joined by underscores: the offset from UTC, then each change since 1970
@@ -132,6 +135,10 @@ public static class SearchApi
 /// <param name="Expired">
 /// Positions to leave out, in the format of <c>expired</c> in <c>/v1/archive</c>. A core with further holes returns 409. Default:
 /// each core searches what it has.
+/// </param>
+/// <param name="Within">
+/// Narrows a slice to the event times that can still change a page: the first and the last in nanoseconds since 1970, joined by an
+/// underscore. Requires feature level 5.
 /// </param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
@@ -162,7 +169,8 @@ public sealed record SearchParameters(
     [MaxLength(8_192)] string? Zone = null,
     [MaxLength(4_096)] string? Tables = null,
     [AllowedValues(ErasureApi.Purpose)] string? Purpose = null,
-    [MaxLength(SearchApi.MaxExpiredLength)] string? Expired = null);
+    [MaxLength(SearchApi.MaxExpiredLength)] string? Expired = null,
+    [MaxLength(41)] string? Within = null);
 
 /// <summary>Asks for hints on where to cut a search.</summary>
 /// <param name="Shares">The number of shares in <c>cuts</c>.</param>

@@ -40,6 +40,9 @@ public sealed class ColumnTable
 
     internal Arena Temporary { get; } = new();
 
+    /// <summary>Gets the memory that lasts until other events are loaded.</summary>
+    internal Arena Kept => _kept;
+
     internal byte[] Buffer => field ??= GC.AllocateUninitializedArray<byte>(Projection.BufferBytes);
 
     /// <summary>Gets the shapes of a batch as they are encoded.</summary>

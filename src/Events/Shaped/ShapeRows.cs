@@ -20,6 +20,7 @@ public sealed class ShapeRows
     private readonly int _header;
     private (FieldSet? Fields, Projection? Projection) _last;
     private Projection? _late;
+    private Column? _eventTimes;
 
     internal ShapeRows(ColumnTable table, Template template, Column[] columns, int count, int header) =>
         (Table, Template, Columns, Count, _header) = (table, template, columns, count, header);
@@ -37,8 +38,8 @@ public sealed class ShapeRows
     /// <summary>Gets the earliest and the latest <see cref="EventView.ArrivalTime"/>.</summary>
     public (long First, long Last) Times => TimesOn(EventClock.Arrival).Bounds;
 
-    /// <summary>Gets the earliest and the latest <see cref="EventView.OwnTime"/>.</summary>
-    public TimeBounds OwnTimes => new(TimesOn(EventClock.Own).Bounds.Min, TimesOn(EventClock.Own).Bounds.Max);
+    /// <summary>Gets bounds of both <see cref="EventView.OwnTime"/> and <see cref="EventView.EventTime"/>, which is never later.</summary>
+    public TimeBounds OwnTimes => new(TimesOn(EventClock.Event).Bounds.Min, TimesOn(EventClock.Own).Bounds.Max);
 
     internal ColumnTable Table { get; }
 
@@ -53,10 +54,22 @@ public sealed class ShapeRows
     /// <summary>Returns the rows whose time is from one time up to, but not including, another.</summary>
     public RowSet Between(long since, long until, EventClock clock = EventClock.Arrival)
     {
+        // An event that is stamped in the future is in such a range on both clocks, so its arrival need not be read.
+        if (clock == EventClock.Event && since <= Columns[Template.ObservedColumn].Bounds.Min && until > TimesOn(EventClock.Own).Bounds.Max)
+            clock = EventClock.Own;
         var rows = new RowSet(Count);
         if (since < until) rows.KeepBetween(TimesOn(clock), since, until - 1);
         else rows.Clear();
         return rows;
+    }
+
+    /// <summary>Returns whether the <see cref="EventView.EventTime"/> of a row is within bounds.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool HappenedIn(int row, TimeBounds bounds)
+    {
+        var times = TimesOn(EventClock.Event);
+        if (times.Bounds.Max < bounds.First || times.Bounds.Min > bounds.Last) return false;
+        return bounds.Has((times.FetchRows is null ? times : times.Load()).NumberAt(row));
     }
 
     /// <summary>Emits some rows in groups. Equal events can be in several. Returns whether it got to the end.</summary>
@@ -124,7 +137,8 @@ public sealed class ShapeRows
         return true;
     }
 
-    internal Column TimesOn(EventClock clock) => Columns[Template.ColumnOf(clock)];
+    internal Column TimesOn(EventClock clock) =>
+        clock == EventClock.Event ? _eventTimes ??= DeriveEventTimes() : Columns[Template.ColumnOf(clock)];
 
     /// <summary>Returns a number that is equal for events of the table exactly if their headers are.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -174,6 +188,23 @@ public sealed class ShapeRows
         }
 
         return pattern;
+    }
+
+    private Column DeriveEventTimes()
+    {
+        var (own, observed) = (TimesOn(EventClock.Own), Columns[Template.ObservedColumn]);
+        if (own == observed || EventTimes.Of(own.Bounds.Max, observed.Bounds.Min) == own.Bounds.Max) return own;
+        var latest = Math.Min(own.Bounds.Max, EventTimes.ArrivedBy(observed.Bounds.Max).Last);
+        return Column.Derived(Count, (Math.Min(own.Bounds.Min, observed.Bounds.Min), latest), () => Combine(own.Load(), observed.Load()));
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private ArraySegment<long> Combine(Column own, Column observed)
+    {
+        var numbers = Table.Kept.Rent(Count);
+        Span<long> times = numbers;
+        for (var row = 0; row < times.Length; row++) times[row] = EventTimes.Of(own.NumberAt(row), observed.NumberAt(row));
+        return numbers;
     }
 
     private (Column Column, bool IsAddress)? ColumnOf(FieldSet field)

@@ -20,7 +20,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
 
     // With these, a search that counts reveals no value of any field.
     private static readonly string[] CountParameters =
-        ["first", "last", "channels", "since", "until", "result", "step", "order", "limit", "slice", "search_id"];
+        ["first", "last", "channels", "since", "until", "result", "step", "order", "limit", "slice", "search_id", "clock"];
 
     private readonly ConcurrentDictionary<string, string> _lastPage = new(StringComparer.Ordinal); // By client.
     private readonly ConcurrentDictionary<string, long> _searches = new(StringComparer.Ordinal); // When each was recorded.
@@ -64,7 +64,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     /// <summary>Records the first slice of a search, and counts the others. None reads beyond the recorded query and positions.</summary>
     private void RecordSlice(AuditActor actor, string route, Func<string, string?> textOf, Action record)
     {
-        var texts = ApiParameter.Of(SearchApi.Search.RequestType).Where(one => one.Name is not ("slice" or "pass"))
+        var texts = ApiParameter.Of(SearchApi.Search.RequestType).Where(one => one.Name is not ("slice" or "pass" or "within"))
             .Select(one => textOf(one.Name))
             .Concat([route, actor.Client, actor.User, textOf("slice") is null or SearchApi.WholeSlice ? null : "sliced"])
             .Select(text => FormattableString.Invariant($"{text?.Length}:{text}"));
@@ -91,6 +91,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
             if (textOf(parameter.Name) is { } text) details[parameter.Name] = text;
         if (textOf("purpose") == ErasureApi.Purpose) details.Remove("where"); // It names whom an erasure is about.
         details.Remove("pass");
+        if (details.ContainsKey("search_id")) details.Remove("within"); // The other slices are not recorded, and may lack it.
         details.Remove("search_id");
         if (details.Remove("slice", out var slice) && slice != SearchApi.WholeSlice) details["sliced"] = "true";
         if (!isAllowed) details["denied"] = "true";

@@ -6,6 +6,7 @@ using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Query;
+using Massif.Query.Results;
 
 namespace Massif.Mis.Core;
 
@@ -16,27 +17,20 @@ internal static class SearchQuery
     private const int ChannelsMax = 64; // More than a domain has, because removed ones may still have events.
 
     /// <summary>Parses a request. Returns null and an error if it is invalid.</summary>
-    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, out string error)
+    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, bool hasEventTimes, out string error)
     {
         error = "";
         if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
         var expired = request.Expired is { } ranges ? ExpiredRanges.Parse(ranges) : null;
         if (request.Expired is not null && expired is null)
             error = "expired must be names and ranges, such as :10-19_40-49,audit:";
-        var place = default(FeedPlace?);
-        if (request is { From: { Length: > 0 } from, Stages: null })
-        {
-            if (FeedPlace.TryParse(from, out var parsed)) place = parsed;
-            else error = "from must be a cursor such as 1234.17";
-        }
-
         var omitsContent = request.Purpose is not null || scope.OmitsContent;
         var question = new SearchQuestion((ulong)request.First, (ulong)request.Last)
         {
             Channels = channels,
             Expired = expired,
             Limit = request.Limit,
-            From = place,
+            Clock = scope.OmitsContent ? EventClock.Arrival : ClockOf(request.Clock, hasEventTimes),
             Cursor = request is { From.Length: > 0, Stages: not null } ? request.From : null,
             Sample = request.Sample,
             NewestFirst = request.Order == "newest",
@@ -45,15 +39,38 @@ internal static class SearchQuery
             IsSelfContained = !omitsContent,
         };
         question = ReadWhere(request, ReadResult(request, question, ref error), ref error);
+        if (request is { From.Length: > 0, Stages: null }) question = ReadCursor(request.From, question, ref error);
+        if (request.Within is { } within && (question.Clock != EventClock.Event || TimesOf(within) is null))
+            error = "within requires clock=event, and must be two times in nanoseconds such as 100_199";
         if (request.Slice is not (null or SearchApi.WholeSlice)) question = ReadSlice(request, question, ref error);
         return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
     }
 
-    /// <summary>Returns the clock that a request names.</summary>
-    public static EventClock ClockOf(string? name) => name == SearchApi.EventClock ? EventClock.Own : EventClock.Arrival;
+    /// <summary>Returns the clock that a request names. Without <c>Feature.EventTimes</c>, it is that of earlier releases.</summary>
+    public static EventClock ClockOf(string? name, bool hasEventTimes) => name switch
+    {
+        SearchApi.EventClock => hasEventTimes ? EventClock.Event : EventClock.Own,
+        null when hasEventTimes => EventClock.Event,
+        _ => EventClock.Arrival,
+    };
+
+    /// <summary>Returns the event times that <c>within</c> names; null if it is invalid.</summary>
+    public static TimeBounds? TimesOf(string within) =>
+        within.Split('_') is [var from, var to] && TryTime(from, out var first) && TryTime(to, out var last) ? new(first, last) : null;
 
     /// <summary>Returns the zone of a request; null if it is invalid.</summary>
     public static ZoneOffsets? ZoneOf(SearchParameters request) => request.Zone is { } zone ? ZoneOffsets.Parse(zone) : ZoneOffsets.Utc;
+
+    private static SearchQuestion ReadCursor(string from, SearchQuestion question, ref string error)
+    {
+        if (question.Clock != EventClock.Event && FeedPlace.TryParse(from, out var place)) return question with { From = place };
+        if (question.Clock == EventClock.Event && TimeCursor.Parse(from) is { } cursor) return question.StartingAt(cursor);
+        if (error.Length > 0) return question;
+        error = question.Clock == EventClock.Event
+            ? "from must be the value of next in the previous page; a cursor such as 1234.17 requires clock=arrival"
+            : "from must be a cursor such as 1234.17";
+        return question;
+    }
 
     private static SearchQuestion ReadSlice(SearchParameters request, SearchQuestion question, ref string error)
     {
@@ -70,7 +87,7 @@ internal static class SearchQuery
         var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "") : question.Field;
         if (field is null) error = $"there is no field '{request.Field}'";
         if (request.SplitBy is not null && result != SearchResult.Times) error = "split_by requires result=times";
-        if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
+        if (request.SortBy is not null && (result != SearchResult.Events || request.From is [_, ..]))
             error = "sort_by requires result=events, and cannot be combined with from";
         if (request.Purpose is not null && (result != SearchResult.Events || request.SortBy is not null))
             error = "purpose requires result=events, and cannot be combined with sort_by";
@@ -113,7 +130,7 @@ internal static class SearchQuery
             if (absolute is null || !EventFilter.TryParseSearch(absolute, out filter, out _)) error = $"where: {invalid}";
         }
 
-        return question with { Since = since, Until = until, Where = filter, Clock = ClockOf(request.Clock) };
+        return question with { Since = since, Until = until, Where = filter };
     }
 
     /// <summary>Checks the parameters that decide what times mean. Returns null if they are invalid.</summary>
@@ -136,6 +153,9 @@ internal static class SearchQuery
 
         return true;
     }
+
+    private static bool TryTime(string text, out long time) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out time);
 
     private static bool TryPosition(string text, out ulong position) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out position) && position is > 0 and <= long.MaxValue;

@@ -26,6 +26,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
     /// <summary>Gets the function that returns how many write-offs the domain has decided.</summary>
     public Func<long> WriteOffVersion { get; init; } = static () => 0;
 
+    private bool HasEventTimes => api.Trust.Has(Feature.EventTimes);
+
     public void Map()
     {
         api.Map(SearchApi.Archive, call => RangeAsync(call.Context, call.Request, call.Scope));
@@ -55,7 +57,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
             if (!Rfc3339.TryParse(request.Since ?? "", out var since)) since = long.MinValue;
             if (!Rfc3339.TryParse(request.Until ?? "", out var until)) until = long.MaxValue;
             var first = range.Channels.Values.Append(range.First).Min();
-            var extents = archive.View.Extents(first, range.Last, since, until, SearchQuery.ClockOf(request.Clock));
+            var extents = archive.View.Extents(first, range.Last, since, until, SearchQuery.ClockOf(request.Clock, HasEventTimes));
             var (events, cuts) = SliceCuts.Of(extents, shares);
             response = response with { Cuts = new(events, cuts, true) };
         }
@@ -106,7 +108,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
 
         if (await ArchiveAsync(context, call.Scope) is not { } archive) return;
         var request = call.Request;
-        var parsed = SearchQuery.Read(request, call.Scope, out var error);
+        var parsed = SearchQuery.Read(request, call.Scope, HasEventTimes, out var error);
         if (parsed is not null && request.Purpose is not null && !call.Scope.OmitsContent && api.Trust.Has(Feature.ErasedNames))
             parsed = parsed with { ContentMember = ErasureApi.EventField };
         if (isMerge && request.Result != "rows") error = "a merge requires result=rows";
@@ -136,6 +138,9 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
     {
         if (await IntelModule.BindAsync(parsed, call, call.Model) is not { } filtered) return null;
         if (await StageBinder.BindAsync(filtered, call, call.Model) is not { } question) return null;
+
+        // The stages have the whole range, like those of the other slices.
+        if (call.Request.Within is { } within) question = question.During(SearchQuery.TimesOf(within)!.Value);
 
         // Searches check it again. But who asks for too much should not have to wait for a turn first.
         var range = archive.Range;

@@ -29,6 +29,7 @@ internal static class StageBinder
             Lists = intel.Lists,
             Tables = [],
             IsExact = domain.Has(Feature.ExactStages),
+            IsByEventTime = question.Clock == EventClock.Event,
             Range = StageSyntax.RangeFor(question.Since, Math.Min(question.Until, now), question.Where),
             Zone = SearchQuery.ZoneOf(request)!,
         };

@@ -4,7 +4,7 @@ using Massif.Events;
 
 namespace Massif.Query.Results;
 
-/// <summary>A matching event. Its sort key is empty unless the search sorts by a field that it has.</summary>
+/// <summary>A matching event. Its sort key is empty unless the search sorts by time, or by a field that it has.</summary>
 public sealed record FoundEvent(FeedPlace Place, byte[] Json, byte[] SortKey)
 {
     /// <summary>Encodes events as the part of a slice.</summary>
@@ -32,10 +32,21 @@ public sealed record FoundEvent(FeedPlace Place, byte[] Json, byte[] SortKey)
 }
 
 /// <summary>Keeps the events of a page, which arrive in its order, and the first one of the next page.</summary>
+/// <remarks>Parts in the order of time have sort keys, and any of them may have the first event.</remarks>
 public sealed class EventPage(int limit, Action? reserveMemory = null) : PartialResult
 {
     private readonly List<FoundEvent> _events = [];
+    private SortedEvents? _byTime;
     private long _bytes;
+
+    /// <summary>Gets whether the newest events come first.</summary>
+    public bool IsNewestFirst { get; init; }
+
+    /// <inheritdoc />
+    public override TimeBounds WantedTimes => _byTime?.WantedTimes ?? TimeBounds.All;
+
+    /// <inheritdoc />
+    public override long? PreviewSince => _byTime?.PreviewSince;
 
     /// <inheritdoc />
     public override bool MayEndEarly => true;
@@ -77,12 +88,20 @@ public sealed class EventPage(int limit, Action? reserveMemory = null) : Partial
     public byte[] ToPart() => FoundEvent.ToPart(_events);
 
     /// <inheritdoc />
-    public override void Merge(ReadOnlySpan<byte> part) => FoundEvent.Read(part, Add);
+    public override void Merge(ReadOnlySpan<byte> part) => FoundEvent.Read(part, found =>
+    {
+        if (found.SortKey is []) Add(found);
+        else (_byTime ??= new(limit, IsNewestFirst, reserveMemory) { IsByTime = true }).Add(found);
+        if (_byTime is not null && _events is not []) throw new SearchException("the feature level has changed; search again");
+    });
 
     /// <inheritdoc />
-    public override PartialResult Preview() => this;
+    public override PartialResult? Preview() => _byTime is null || IsNewestFirst ? this : null;
 
     /// <inheritdoc />
-    public override void Write(Utf8JsonWriter json, Func<bool> isFull) =>
-        Write(json, _events.Select(one => (one.Place, one.Json)), limit, isFull);
+    public override void Write(Utf8JsonWriter json, Func<bool> isFull)
+    {
+        if (_byTime is not null) _byTime.Write(json, isFull);
+        else Write(json, _events.Select(one => (one.Place, one.Json)), limit, isFull);
+    }
 }

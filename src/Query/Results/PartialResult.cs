@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Events;
 
 namespace Massif.Query.Results;
 
@@ -23,6 +24,12 @@ public abstract class PartialResult
 
     /// <summary>Gets whether further slices cannot change it.</summary>
     public virtual bool IsComplete => false;
+
+    /// <summary>Gets the event times with which further slices can still change it.</summary>
+    public virtual TimeBounds WantedTimes => TimeBounds.All;
+
+    /// <summary>Gets the event time from which all events must be merged before <see cref="Preview"/> holds; null for none.</summary>
+    public virtual long? PreviewSince => null;
 
     /// <summary>Gets the first position that the next pass has to read.</summary>
     public virtual ulong FirstPosition => 0;

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Text.Json;
 using Massif.Events;
 
@@ -20,7 +21,24 @@ public sealed class SortedEvents : PartialResult
         _lastFirst = new(Comparer<FoundEvent>.Create((one, other) => Compare(other.SortKey, other.Place, one)));
     }
 
+    /// <summary>Gets whether the keys come from <see cref="KeyOf"/>. The result then has the cursor of its next page.</summary>
+    public bool IsByTime { get; init; }
+
+    /// <inheritdoc />
+    public override TimeBounds WantedTimes => !IsByTime || !IsFull ? TimeBounds.All
+        : _isDescending ? new(TimeOf(_lastFirst.Peek()), long.MaxValue) : new(long.MinValue, TimeOf(_lastFirst.Peek()));
+
+    /// <inheritdoc />
+    public override long? PreviewSince => IsByTime && _isDescending && _lastFirst.TryPeek(out var last, out _) ? TimeOf(last) : null;
+
     private bool IsFull => _lastFirst.Count > _limit || _bytes > MaxPageBytes;
+
+    /// <summary>Writes the sort key of an event time into a buffer, and returns it.</summary>
+    public static ReadOnlySpan<byte> KeyOf(long time, Span<byte> buffer)
+    {
+        BinaryPrimitives.WriteInt64BigEndian(buffer, time ^ long.MinValue);
+        return buffer[..sizeof(long)];
+    }
 
     /// <summary>Returns whether an event would be kept, which saves formatting the others.</summary>
     public bool Accepts(ReadOnlySpan<byte> key, FeedPlace place) => !IsFull || Compare(key, place, _lastFirst.Peek()) < 0;
@@ -49,8 +67,11 @@ public sealed class SortedEvents : PartialResult
         while (written < events.Count - (IsFull ? 1 : 0) && !isFull())
             json.WriteRawValue(events[written++].Json, skipInputValidation: true);
         json.WriteEndArray();
-        json.WriteBoolean("more", written < events.Count);
+        if (!IsByTime) json.WriteBoolean("more", written < events.Count);
+        else if (written < events.Count) json.WriteString("next", $"{new TimeCursor(TimeOf(events[written]), events[written].Place)}");
     }
+
+    private static long TimeOf(FoundEvent found) => BinaryPrimitives.ReadInt64BigEndian(found.SortKey) ^ long.MinValue;
 
     private int Compare(ReadOnlySpan<byte> key, FeedPlace place, FoundEvent other)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Events;
 using Massif.Query.Stages;
 
 namespace Massif.Query.Results;
@@ -28,6 +29,12 @@ public sealed class StageTable(StagePlan plan, int limit, string? from, Action<l
 
     /// <inheritdoc />
     public override bool IsComplete => _run.FirstPosition > 0;
+
+    /// <inheritdoc />
+    public override TimeBounds WantedTimes => _run.FollowingTime is { } time ? new(time, long.MaxValue) : TimeBounds.All;
+
+    /// <inheritdoc />
+    public override long? PreviewSince => plan.IsStreaming ? _run.EarliestTime : null;
 
     /// <inheritdoc />
     /// <exception cref="InsufficientMemoryException">A count may be exact, so the search has to run in one piece.</exception>

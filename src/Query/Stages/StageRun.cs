@@ -26,7 +26,9 @@ public sealed class StageRun
     private readonly Action<long> _pace;
     private readonly ArrayBufferWriter<byte> _json = new();
     private readonly long _bytesMax;
-    private readonly (long Count, ulong Position)[] _newestOmissions;
+    private readonly (long Count, ulong Rank)[] _newestOmissions;
+    private readonly ulong _lastRank = ulong.MaxValue;
+    private readonly bool _isByTime;
     private readonly List<FieldValue[]> _keptOfEvent = [];
     private RowCollector _collector;
     private ColumnAggregator? _columns;
@@ -41,13 +43,13 @@ public sealed class StageRun
     /// <exception cref="StageException">The cursor is invalid.</exception>
     public StageRun(StagePlan plan, int limit, string? from, Action<long> pace, long bytesMax = BytesMax)
     {
-        (_scope, _pace, _bytesMax) = (plan.Scope, pace, bytesMax);
+        (_scope, _pace, _bytesMax, _isByTime) = (plan.Scope, pace, bytesMax, plan.Context.IsByEventTime);
         var (order, first) = (_scope.Order, from is null ? null : _scope.Order.RowOf(from, _scope.Slots));
         _phases = [.. _scope.Phases, new([.. _scope.Steps], Page, "the page", order)];
         _collector = _phases[0].Create(bytesMax);
         _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes), Fork = () => Pass(_step + 1) };
         _newestOmissions = new (long, ulong)[NewestRows is null ? 0 : _scope.Omissions.Count];
-        if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
+        if (plan.IsStreaming && first is not null) _lastRank = RankOf(first[StageRow.PositionSlot].Integer);
 
         FirstRows Page(long _) => new(order, limit) { From = first, WeightMax = Math.Min(bytesMax, PageBytesMax) };
     }
@@ -56,7 +58,9 @@ public sealed class StageRun
     public long Bytes => _collector.Weight;
 
     /// <summary>Gets the fields that it reads of an event; null for all.</summary>
-    public FieldSet? Reads => _scope.HasEvents ? null : FieldSet.Union(_scope.Inputs.Select(input => input.Fields ?? FieldSet.None));
+    public FieldSet? Reads => _scope.HasEvents ? null
+        : FieldSet.Union(_scope.Inputs.Select(input => input.Fields ?? FieldSet.None)
+            .Append(_isByTime ? EventInputs.Times : FieldSet.None));
 
     /// <summary>Gets whether the places of events do not matter to it, so that it can take equal ones at once.</summary>
     public bool TakesRepeats => _collector is GroupedRows && _scope.Inputs.TrueForAll(input => input.Fields is not null);
@@ -65,10 +69,16 @@ public sealed class StageRun
     public bool PrefersNewestFirst => _phases[0].Order?.BeginsDescending == true;
 
     /// <summary>Gets the position of the feed after which events cannot change the result.</summary>
-    public ulong LastPosition { get; } = ulong.MaxValue;
+    public ulong LastPosition => _isByTime ? ulong.MaxValue : _lastRank;
 
     /// <summary>Gets the position before which further events cannot change the result.</summary>
-    public ulong FirstPosition => NewestRows?.Following is { } row ? (ulong)row[StageRow.PositionSlot].Integer : 0;
+    public ulong FirstPosition => _isByTime ? 0 : FirstRank;
+
+    /// <summary>Gets whether it keeps only the first rows in the order of event times.</summary>
+    public bool KeepsLatestRows => _isByTime && KeepsNewestRows;
+
+    /// <summary>Gets the event times with which further events can change the result.</summary>
+    public TimeBounds WantedTimes => _isByTime ? new(FollowingTime ?? long.MinValue, (long)_lastRank ^ long.MinValue) : TimeBounds.All;
 
     /// <summary>Gets whether its groups so far have a <c>dc</c>.</summary>
     public bool CountsDistinct => DistinctStates.Any();
@@ -80,6 +90,14 @@ public sealed class StageRun
 
     /// <summary>Gets whether abridged parts have left out hashes that an exact <c>dc</c> may need.</summary>
     internal bool IsUndecided => DistinctStates.Any(state => state.IsUndecided);
+
+    /// <summary>Gets the event time of the latest row that it does not keep; null if it keeps all, or has another order.</summary>
+    internal long? FollowingTime => _isByTime ? NewestRows?.Following?[StageRow.PositionSlot].Integer : null;
+
+    /// <summary>Gets that of the earliest row that it keeps; null if it has none, or another order.</summary>
+    internal long? EarliestTime => _isByTime ? NewestRows?.Sorted.LastOrDefault()?[StageRow.PositionSlot].Integer : null;
+
+    private ulong FirstRank => NewestRows?.Following is { } row ? RankOf(row[StageRow.PositionSlot].Integer) : 0;
 
     private IEnumerable<DistinctState> DistinctStates => (_collector as GroupedRows)?.DistinctStates ?? [];
 
@@ -101,8 +119,11 @@ public sealed class StageRun
     public void Add(in EventView view, FeedPlace place, in EventId id)
     {
         var slots = _row.Slots;
-        slots[StageRow.PositionSlot] = FieldValue.OfTime((long)place.Position); // Times are the values that compare fastest.
-        slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
+        var (major, minor) = _isByTime
+            ? (view.EventTime, ((long)place.Position * BatchBuilder.EventsMax) + place.Index)
+            : ((long)place.Position, place.Index);
+        slots[StageRow.PositionSlot] = FieldValue.OfTime(major); // Times are the values that compare fastest.
+        slots[StageRow.IndexSlot] = FieldValue.OfTime(minor);
         if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
         foreach (var (slot, read, _) in _scope.Inputs) slots[slot] = read(view, id);
         if (_scope.Trace is { } trace)
@@ -110,7 +131,7 @@ public sealed class StageRun
         _keptOfEvent.Clear();
         Pass(firstStep: 0);
         for (var i = 0; i < _newestOmissions.Length; i++)
-            if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, place.Position);
+            if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, RankOf(major));
         if (_keptOfEvent is []) return;
         _json.ResetWrittenCount();
         using (var json = new Utf8JsonWriter(_json, Readable)) EventJson.Write(json, view, id);
@@ -122,12 +143,12 @@ public sealed class StageRun
     /// <param name="isCanonical">Whether the bytes must depend on the events alone, because they are compared. That takes longer.</param>
     public byte[] ToPart(bool isCanonical = false)
     {
-        // Runs skip different events before this position, and Write then ignores the counts.
-        var first = isCanonical ? FirstPosition : 0;
+        // Runs skip different events before this rank, and Write then ignores the counts.
+        var first = isCanonical ? FirstRank : 0;
         var part = new ArrayBufferWriter<byte>();
         part.WriteInt32(_row.Omitted.Length);
         foreach (var count in _row.Omitted) part.WriteVariable(first > 0 ? 0 : (ulong)count);
-        foreach (var (_, position) in _newestOmissions) part.WriteVariable(position < first ? 0 : position);
+        foreach (var (_, rank) in _newestOmissions) part.WriteVariable(rank < first ? 0 : rank);
         _collector.Write(part, isCanonical);
         return part.WrittenSpan.ToArray();
     }
@@ -160,9 +181,9 @@ public sealed class StageRun
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
     public void Write(Utf8JsonWriter json, Func<bool> isFull)
     {
-        // Cores skip different events outside of these positions, so they agree only on whether anything was left out within them.
-        for (var i = 0; i < _newestOmissions.Length && (FirstPosition > 0 || LastPosition < ulong.MaxValue); i++)
-            _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageRow.Uncounted : 0;
+        // Cores skip different events outside of these ranks, so they agree only on whether anything was left out within them.
+        for (var i = 0; i < _newestOmissions.Length && (FirstRank > 0 || _lastRank < ulong.MaxValue); i++)
+            _row.Omitted[i] = _newestOmissions[i].Rank >= Math.Max(FirstRank, 1) ? StageRow.Uncounted : 0;
         new StageResult(_scope, _row).Write(json, Finish(), isFull);
     }
 
@@ -184,8 +205,11 @@ public sealed class StageRun
     private static long SizeOf(in EventView view) =>
         1_024 + ((view.Raw.Length + view.Values.Length) * (view.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~') ? 8L : 2L));
 
-    private void NoteOmission(int reason, ulong position) =>
-        _newestOmissions[reason] = (_row.Omitted[reason], Math.Max(_newestOmissions[reason].Position, position));
+    /// <summary>Returns a position or an event time as an unsigned number in the same order.</summary>
+    private ulong RankOf(long major) => (ulong)(_isByTime ? major ^ long.MinValue : major);
+
+    private void NoteOmission(int reason, ulong rank) =>
+        _newestOmissions[reason] = (_row.Omitted[reason], Math.Max(_newestOmissions[reason].Rank, rank));
 
     private void Pass(int firstStep)
     {

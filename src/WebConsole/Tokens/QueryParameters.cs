@@ -37,8 +37,8 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
         if (query.Length > QueryLengthMax) throw BadRequest(Invariant($"query: is longer than {QueryLengthMax:N0} characters."));
         var clock = given.GetValueOrDefault("clock") switch
         {
-            null or "arrival" => SearchClock.Arrival,
-            "event" => SearchClock.Event,
+            "arrival" => SearchClock.Arrival,
+            null or "event" => SearchClock.Event,
             _ => throw BadRequest("clock: must be arrival or event."),
         };
         var zone = given.GetValueOrDefault("timezone") is { } zoneName

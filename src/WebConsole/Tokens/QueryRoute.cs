@@ -41,7 +41,7 @@ internal sealed class QueryRoute(TokenAccess access, TimeProvider clock)
         var parameters = await QueryParameters.ReadAsync(context.Request, clock.GetUtcNow(), cancel);
         access.Record(
             request, parameters.Query, ("since", $"{parameters.Since?.UtcDateTime:O}"), ("until", $"{parameters.Until?.UtcDateTime:O}"),
-            ("clock", parameters.Clock == SearchClock.Event ? SearchApi.EventClock : null));
+            ("clock", parameters.Clock == SearchClock.Arrival ? SearchApi.ArrivalClock : null));
         var result = await access.RunAsync(request, cores => new QueryRun(cores, parameters).RunAsync(cancel), cancel);
         await context.Response.WriteAsJsonAsync(result, ApiJson.Options, cancel);
     }

@@ -18,7 +18,7 @@ public sealed class SearchClockTests : OperatorCommands
         foreach (var replica in Replicas) replica.Order = new(Configs[0].Domain);
 
         string[] day = ["--since", "2026-03-01", "--until", "2026-03-02"];
-        Assert.Equal("0\n", await OutputAsync([.. day, "--count"]));
+        Assert.Equal("2\n", await OutputAsync([.. day, "--count"]));
         Assert.Equal("0\n", await OutputAsync([.. day, "--count", "--clock", "arrival"]));
         Assert.Equal("3\n", await OutputAsync(["--clock", "event", "--since", "2026-03-01", .. InBerlin, "--count"]));
         Assert.Equal("2\n", await OutputAsync(["--clock", "event", "--since", "2026-03-01", "--count"]));
@@ -29,7 +29,7 @@ public sealed class SearchClockTests : OperatorCommands
         var (_, _, warning) = await RunAsync("search", "earliest=2026-03-01", "--since", "1h", "--count");
         Assert.Contains("To widen it, search with --since 2026-03-01T00:00:00Z", warning, StringComparison.Ordinal);
 
-        var lines = await OutputAsync(["--clock", "event", .. day, .. InBerlin]);
+        var lines = await OutputAsync([.. day, .. InBerlin]);
         Assert.StartsWith("2026-03-01T00:00:00.000000000+01:00 edge1", lines, StringComparison.Ordinal);
         const string PerDay = "* | timechart span=1d count() as n | where n == 2";
         Assert.Contains("2026-03-01T00:00:00.000000000+01:00", await OutputAsync([PerDay, .. InBerlin]), StringComparison.Ordinal);
@@ -43,7 +43,7 @@ public sealed class SearchClockTests : OperatorCommands
         foreach (var time in times)
         {
             draft.Reset("late"u8);
-            draft.TimeObserved = Hour;
+            draft.TimeObserved = Midnight + (100 * Hour);
             draft.Time = time;
             Assert.True(builder.TryAdd(draft));
         }

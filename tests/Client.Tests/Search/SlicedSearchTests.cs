@@ -24,12 +24,14 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Fact]
-    public async Task Every_kind_of_search_equals_the_unsliced_one_page_by_page_despite_a_liar()
+    [Theory]
+    [InlineData(SearchClock.Event)]
+    [InlineData(SearchClock.Arrival)]
+    public async Task Every_kind_of_search_equals_the_unsliced_one_page_by_page_despite_a_liar(SearchClock clock)
     {
-        var sliced = await StartAsync(Archive());
+        var sliced = await StartAsync(Archive(hasLateEvents: true));
         using var whole = new VotingClient(_replicas.Options);
-        _replicas.OwnArchives[2] = Archive(size: 6);
+        _replicas.OwnArchives[2] = Archive(size: 6, hasLateEvents: true);
         var table = new SearchRequest { Kind = SearchKind.Table, Limit = 70 };
         SearchRequest[] requests =
         [
@@ -41,7 +43,8 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
             table with { Stages = "head 3", From = "?" },
             table with { Stages = "timechart count()", Since = DateTimeOffset.UnixEpoch, Until = DateTimeOffset.UnixEpoch.AddMinutes(5) },
         ];
-        foreach (var request in requests) Assert.Equal(await PagesAsync(whole, request), await PagesAsync(sliced, request));
+        foreach (var request in requests.Select(one => one with { Clock = clock, OnProgress = _ => { } }))
+            Assert.Equal(await PagesAsync(whole, request), await PagesAsync(sliced, request));
         Assert.Contains("\"span\"", await PagesAsync(sliced, requests[^1]), StringComparison.Ordinal);
         var named = Assert.Single((await sliced.SearchAsync(Count, default)).Replicas, core => core.State == ReplicaState.Differs);
         Assert.Equal("core3", named.Id);
@@ -52,6 +55,23 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
             var rest = answer.Read()?.Next is { } next ? await PagesAsync(client, request with { From = next, Scope = answer.Scope }) : "";
             return $"{answer.Json}{answer.Error}{rest}";
         }
+    }
+
+    [Theory]
+    [InlineData(SearchKind.Events)]
+    [InlineData(SearchKind.Table)]
+    public async Task Events_that_arrive_last_are_not_shown_as_the_newest(SearchKind kind)
+    {
+        var (client, shown) = (await StartAsync(Archive(hasLateEvents: true)), new List<List<string>>());
+        var request = new SearchRequest { Kind = kind, Stages = "eval x = 1", NewestFirst = true, Limit = 1_000 };
+        var answer = await client.SearchAsync(request with { OnProgress = progress => shown.Add(TimesOf(progress)) }, default);
+        var times = TimesOf(new(1, 1, 1, answer.Json));
+        Assert.Equal(200, times.Count);
+        Assert.Equal(times.OrderDescending(StringComparer.Ordinal), times);
+        Assert.NotEmpty(shown[0]);
+        Assert.All(shown, some => Assert.Equal(times.Take(some.Count), some));
+
+        static List<string> TimesOf(SearchProgress progress) => [.. progress.Rows.Select(row => $"{row.GetProperty("@timestamp")}")];
     }
 
     [Fact]
@@ -139,7 +159,7 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
         return client;
     }
 
-    private EventArchive Archive(int first = 1, int size = 5, IArchiveMembers? member = null)
+    private EventArchive Archive(int first = 1, int size = 5, IArchiveMembers? member = null, bool hasLateEvents = false)
     {
         var options = new ArchiveOptions(Path.Combine(_directory, $"a{_owned.Count}"), Days: 1) { IsColumnar = true, UnitEvents = 100 };
         var archive = new EventArchive(options with { Members = member });
@@ -147,7 +167,8 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
         if (first > 1) archive.SkipTo((ulong)first);
         for (var i = first; i <= 40; i++)
         {
-            var batch = FakeReplica.Logins(10 * i, size, $"192.0.2.{i % 7}");
+            var second = hasLateEvents && i % 4 == 0 ? (10 * i) - (7 * (i % 12)) - 13 : 10 * i;
+            var batch = FakeReplica.Logins(second, size, $"192.0.2.{i % 7}");
             archive.Add(new((ulong)i, 0, "edge1", 7, (ulong)i, new(batch, batch.Length)));
             archive.Commit((ulong)i + 1);
         }

@@ -30,6 +30,18 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     /// <summary>Gets bounds of the own times of its events, as far as they are known without reading.</summary>
     public TimeBounds KnownOwnTimes => File.OwnTimesAt(Offset) ?? TimeBounds.All;
 
+    /// <summary>Gets the same for their event times. The bounds of own times always include those.</summary>
+    public TimeBounds KnownEventTimes => KnownOwnTimes.Intersect(File.KnownEventTimes).Intersect(EventTimes.ArrivedBy(Head.LastTime));
+
+    /// <summary>Returns bounds of its event times. A local block that is no segment is read whole for that, once.</summary>
+    /// <exception cref="IOException">It cannot be read, or is damaged.</exception>
+    public TimeBounds ReadEventTimes()
+    {
+        if (IsSegment) ReadOwnTimes();
+        else if (!File.IsCold && File.OwnTimesAt(Offset) is null) File.NoteOwnTimes(Offset, ScanOwnTimes());
+        return KnownEventTimes;
+    }
+
     /// <summary>Returns bounds of the own times of its events. Only a segment has them, in its index, which is read once.</summary>
     /// <exception cref="IOException">The index cannot be read, or is damaged.</exception>
     public TimeBounds ReadOwnTimes()
@@ -40,7 +52,7 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         var table = new ColumnTable();
         OpenSegment().OpenIn(table);
         var hasOnlyShapes = table.Events == Head.Events; // The index says nothing about a batch that kept its bytes.
-        var times = hasOnlyShapes ? table.Shapes.Aggregate(TimeBounds.None, (all, shape) => all.Union(shape.OwnTimes)) : TimeBounds.All;
+        var times = hasOnlyShapes ? OwnTimesIn(table) : TimeBounds.All;
         File.NoteOwnTimes(Offset, times);
         return times;
     }
@@ -144,6 +156,27 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
 
         Head.Write(bytes);
         return bytes;
+    }
+
+    private static TimeBounds OwnTimesIn(ColumnTable table) =>
+        table.Shapes.Aggregate(TimeBounds.None, (all, shape) => all.Union(shape.OwnTimes));
+
+    private TimeBounds ScanOwnTimes()
+    {
+        var (times, table, unpacker) = (TimeBounds.None, new ColumnTable(), new BatchUnpacker());
+        foreach (var (bytes, length) in ReadBatches().Select(placed => placed.Batch))
+        {
+            if (PackedBatch.IsShaped(bytes.Span, length))
+            {
+                if (table.TryLoad(bytes.Span, length)) times = times.Union(OwnTimesIn(table));
+            }
+            else if (BatchReader.TryOpen(unpacker.Unpack(bytes.Span, length), out var batch, out _))
+            {
+                foreach (var view in batch) times = times.Union(new(view.EventTime, view.OwnTime));
+            }
+        }
+
+        return times;
     }
 
     private static long UnpackedLengthOf(PlacedBatch placed) => Math.Clamp(placed.Batch.UnpackedLength, 0, BatchBuilder.BytesMax);

@@ -52,6 +52,9 @@ internal abstract class ArchiveFile(string channel)
     /// <summary>Gets or sets whether it has been removed from the archive.</summary>
     public bool IsRemoved { get; set; }
 
+    /// <summary>Gets bounds of the event times in all its blocks, as far as they are known without reading any.</summary>
+    public virtual TimeBounds KnownEventTimes => TimeBounds.All;
+
     /// <summary>Returns the bounds of the events' own times in a block; null until they have been read.</summary>
     public TimeBounds? OwnTimesAt(long offset) => _ownTimes.TryGetValue(offset, out var times) ? times : null;
 

@@ -51,6 +51,10 @@ internal sealed class Column(int rows, int stemCount)
         return column;
     }
 
+    /// <summary>Returns a column that has only numbers, which are computed when it is loaded.</summary>
+    public static Column Derived(int rows, (long Min, long Max) bounds, Func<ArraySegment<long>> compute) =>
+        new(rows, stemCount: 1) { _stems = [], Bounds = bounds, FetchRows = column => column._numbers = compute() };
+
     public Column Load()
     {
         _stems ??= ReadStems();

@@ -105,7 +105,7 @@ internal sealed class Template
 
     public ReadOnlySpan<byte> Channel => Find(EventField.Channel) is { } span ? Slots[span.Start].Name : EventChannel.Default;
 
-    /// <summary>Returns the column of <see cref="EventView.TimeOn"/>.</summary>
+    /// <summary>Returns the column of the arrival or the own time, as in <see cref="EventView.TimeOn"/>.</summary>
     public int ColumnOf(EventClock clock) =>
         (clock == EventClock.Own || (Header.Flags & EventFlags.Replayed) != 0) && Header.Has(EventField.Time) ? TimeColumn : ObservedColumn;
 

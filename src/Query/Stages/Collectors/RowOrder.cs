@@ -20,7 +20,7 @@ internal sealed class RowOrder(OrderKey[] keys) : IComparer<FieldValue[]>
 
     public bool BeginsDescending => keys is [{ IsDescending: true }, ..];
 
-    /// <summary>Gets whether rows follow the feed backward. One event can have several.</summary>
+    /// <summary>Gets whether rows follow the feed, or the event times, backward. One event can have several.</summary>
     public bool IsNewestFirst => keys is [{ Slot: StageRow.PositionSlot }, ..];
 
     public bool Reads(int slot) => Array.Exists(keys, key => key.Slot == slot);

@@ -13,6 +13,9 @@ public sealed record StageContext(long? Now = 0, long Span = 3_600)
     /// <summary>Gets whether the stages have the results of feature level 5.</summary>
     public bool IsExact { get; init; }
 
+    /// <summary>Gets whether rows begin in the order of event times instead of that of the feed, and read them as their time.</summary>
+    public bool IsByEventTime { get; init; }
+
     /// <summary>Gets the time in which a <c>timechart</c> has all intervals; null for that of its rows. Only a merge reads it.</summary>
     public (long Since, long Until)? Range { get; init; }
 
@@ -198,7 +201,7 @@ internal sealed class StageScope(StageContext context)
         var fullName = EventInputs.FullName(name);
         if (name == "labels" || !EventInputs.IsField(fullName)) throw StageScanner.Error(at, "name one field, as in labels.route");
         if (isExpected && fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
-        var alias = FieldAliases.SourcesOf(name);
+        var alias = fullName == "@timestamp" && context.IsByEventTime ? null : FieldAliases.SourcesOf(name);
         var key = alias is null ? fullName : name;
         if (!_inputSlots.TryGetValue(key, out var slot))
             _inputSlots[key] = slot = alias is null ? AddInput(fullName, at) : AddInput(EventInputs.Of(alias), alias.Reads, at);
@@ -237,8 +240,9 @@ internal sealed class StageScope(StageContext context)
         });
     }
 
-    public int AddInput(string fullName, int at) =>
-        AddInput(EventInputs.Of(fullName), fullName == "event.id" ? null : FieldSources.Of(fullName)!.Reads, at);
+    public int AddInput(string fullName, int at) => fullName == "@timestamp" && context.IsByEventTime
+        ? AddInput((in view, in _) => FieldValue.OfTime(view.EventTime), EventInputs.Times, at)
+        : AddInput(EventInputs.Of(fullName), fullName == "event.id" ? null : FieldSources.Of(fullName)!.Reads, at);
 
     public int AddInput(EventInput read, FieldSet? fields, int at)
     {

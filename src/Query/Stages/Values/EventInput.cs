@@ -11,6 +11,9 @@ internal static class EventInputs
 {
     private const string LabelPrefix = "labels.";
 
+    /// <summary>Gets the fields that <see cref="EventView.EventTime"/> reads.</summary>
+    public static FieldSet Times { get; } = FieldSet.Of(EventField.Time, EventField.TimeObserved);
+
     /// <summary>Returns whether a name is a field without being taken for the short name of a label.</summary>
     public static bool IsField(string name) => name is "event.id" or "_time" or "_raw" || FieldSources.Of(name) is not null;
 

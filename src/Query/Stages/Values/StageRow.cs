@@ -8,6 +8,7 @@ internal delegate FieldValue Formula(StageRow row);
 internal sealed class StageRow(int slots, int omissions)
 {
     /// <summary>The slots with an event's place in the feed, and with its JSON.</summary>
+    /// <remarks>In the order of event times, the first has that time and the second has the whole place.</remarks>
     public const int PositionSlot = 0, IndexSlot = 1, EventSlot = 2, FixedSlots = 3;
 
     /// <summary>Stands for an unknown number of omissions.</summary>
