@@ -37,7 +37,10 @@ internal sealed class SourceListing(
 
     public async Task<List<ListedSource>> ReadAsync(TimeRange range, string order, DateTimeOffset now)
     {
-        var events = new SearchRequest { Where = SourceEvents.Logs, Since = range.Since, Until = range.Until, Limit = PageMax };
+        var events = new SearchRequest
+        {
+            Where = SourceEvents.Logs, Clock = SearchClock.Arrival, Since = range.Since, Until = range.Until, Limit = PageMax,
+        };
         var totals = await ReadTotalsAsync(SourceTotals.Request(events, Keys, $"{Names} | sort {Orders[order]}"));
         var end = range.Until < now ? range.Until.Value : now;
         var open = end == now ? await ReadOpenNoticesAsync(now) : null;

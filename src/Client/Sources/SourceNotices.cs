@@ -50,7 +50,7 @@ public static class SourceNotices
 
     /// <summary>Returns the request for the reports, newest first.</summary>
     public static SearchRequest Request(DateTimeOffset now) =>
-        new() { Where = Condition, Since = now - Age, NewestFirst = true, Limit = ReadMax };
+        new() { Where = Condition, Clock = SearchClock.Arrival, Since = now - Age, NewestFirst = true, Limit = ReadMax };
 
     /// <summary>Returns the reports in a response.</summary>
     public static List<SourceNotice> In(JsonElement response) =>

@@ -43,7 +43,9 @@ internal sealed class RecordedResponses(string release, string? floorError)
     public async Task CompareAfterUpgradeAsync()
     {
         List<string> differences = [];
-        foreach (var row in Requests.Where(IsSearch)) differences.AddRange(await RequestAsync(row, isRefused: false));
+        var clock = Version.Parse(release) < new Version(0, 5) ? "&clock=arrival" : ""; // An intended change: that was the default.
+        foreach (var row in Requests.Where(IsSearch))
+            differences.AddRange(await RequestAsync([.. row[..3], row[3] + clock], isRefused: false));
         foreach (var row in Commands.Where(row => IsRefused(row) && row[1] == "0"))
         {
             var unlimited = row[2].Replace(" --limit 2", "", StringComparison.Ordinal); // Other events are the newest now.
