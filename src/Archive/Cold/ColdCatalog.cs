@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Archive.Blocks;
+using Massif.Events;
 using Massif.Storage;
 
 namespace Massif.Archive;
@@ -110,11 +111,13 @@ internal sealed class ColdCatalog
 
     /// <summary>Returns the objects of all channels that may have events at some positions and times, newest first.</summary>
     /// <exception cref="IOException">A page cannot be read.</exception>
-    public IEnumerable<ColdObject> FindEvents(ulong first, ulong last, long since = long.MinValue, long until = long.MaxValue) =>
-        MergeDescending(
-            Channels.Select(channel => Find(channel, first, last, page => page.LastTime >= since && page.FirstTime < until)),
-            entry => entry.Last)
-        .Where(entry => entry.Events > 0 && entry.LastTime >= since && entry.FirstTime < until);
+    public IEnumerable<ColdObject> FindEvents(ulong first, ulong last, long since = long.MinValue, long until = long.MaxValue)
+    {
+        var times = TimeBounds.Between(since, until);
+        var own = Channels.Select(channel => Find(channel, first, last, page => times.Overlaps(new(page.FirstTime, page.LastTime))));
+        return MergeDescending(own, entry => entry.Last)
+            .Where(entry => entry.Events > 0 && times.Overlaps(new(entry.FirstTime, entry.LastTime)));
+    }
 
     /// <summary>Replaces the objects of a channel that end at some positions, atomically and durably, and returns the new state.</summary>
     /// <exception cref="IOException">The disk cannot be read or written.</exception>
