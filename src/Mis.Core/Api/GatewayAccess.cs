@@ -70,7 +70,7 @@ internal static partial class GatewayAccess
     // To say what it may lack, a report asks when the oldest event of a channel arrived. Other conditions would reveal contents.
     private static bool AsksForArrival(IQueryCollection query) =>
         (string?)query["result"] is null or "events" && query["limit"] == "1"
-        && !query.ContainsKey("sort_by") && query["clock"] != SearchApi.EventClock
+        && !query.ContainsKey("sort_by")
         && ChannelCondition().IsMatch(query["where"].ToString());
 
     private static DateTimeOffset? TimeOf(string? text) =>

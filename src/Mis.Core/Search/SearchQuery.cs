@@ -30,6 +30,8 @@ internal static class SearchQuery
             Channels = channels,
             Expired = expired,
             Limit = request.Limit,
+
+            // An event's own time is content too.
             Clock = scope.OmitsContent ? EventClock.Arrival : ClockOf(request.Clock, hasEventTimes),
             Cursor = request is { From.Length: > 0, Stages: not null } ? request.From : null,
             Sample = request.Sample,

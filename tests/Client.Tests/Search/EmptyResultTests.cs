@@ -99,7 +99,7 @@ public sealed class EmptyResultTests(ThreeEvents cores) : IClassFixture<ThreeEve
     public async Task The_other_clock_is_tried_last_because_it_may_read_all_history()
     {
         var since = DateTimeOffset.FromUnixTimeSeconds(ThreeEvents.Arrival);
-        await ExplainAsync("payment zebra", new() { Since = since, Until = since.AddMinutes(1) });
+        await ExplainAsync("payment zebra", new() { Since = since, Until = since.AddMinutes(1), Clock = SearchClock.Arrival });
         Assert.Equal(_asked.Count - 1, _asked.FindIndex(request => request.Clock == SearchClock.Event));
     }
 
