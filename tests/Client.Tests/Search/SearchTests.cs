@@ -99,7 +99,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
             Deliver(3, day: 20);
             await using var replicas = await TestReplicas.StartAsync(archive: archive);
             using var client = new VotingClient(replicas.Options);
-            var request = new SearchRequest { Limit = 3, NewestFirst = true };
+            var request = new SearchRequest { Clock = SearchClock.Arrival, Limit = 3, NewestFirst = true };
             var first = await client.SearchAsync(request, default);
             Assert.Equal(["edge1/7/3/1", "edge1/7/3/0", "edge1/7/2/1"], IdsOf(first));
 
