@@ -484,8 +484,9 @@ paths:
       - name: clock
         in: query
         required: false
-        description: The clock of `since`, `until` and `times`. `arrival`, the default, is the time that rules use. `event`
-          is `@timestamp`.
+        description: The clock of `since`, `until`, `times` and the order of events. `event` is `@timestamp`, or the arrival
+          if that lies in the future. It is the default from feature level 5. At lower levels, events are always in the order
+          of `arrival`.
         schema:
           type: string
           enum: [arrival, event]
@@ -521,6 +522,14 @@ paths:
         schema:
           type: string
           maxLength: 24576
+      - name: within
+        in: query
+        required: false
+        description: 'Narrows a slice to the event times that can still change a page: the first and the last in nanoseconds
+          since 1970, joined by an underscore. Requires feature level 5.'
+        schema:
+          type: string
+          maxLength: 41
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       responses:
@@ -727,8 +736,9 @@ paths:
       - name: clock
         in: query
         required: false
-        description: The clock of `since`, `until` and `times`. `arrival`, the default, is the time that rules use. `event`
-          is `@timestamp`.
+        description: The clock of `since`, `until`, `times` and the order of events. `event` is `@timestamp`, or the arrival
+          if that lies in the future. It is the default from feature level 5. At lower levels, events are always in the order
+          of `arrival`.
         schema:
           type: string
           enum: [arrival, event]
@@ -764,6 +774,14 @@ paths:
         schema:
           type: string
           maxLength: 24576
+      - name: within
+        in: query
+        required: false
+        description: 'Narrows a slice to the event times that can still change a page: the first and the last in nanoseconds
+          since 1970, joined by an underscore. Requires feature level 5.'
+        schema:
+          type: string
+          maxLength: 41
       - $ref: '#/components/parameters/User'
       - $ref: '#/components/parameters/Tenant'
       requestBody:
