@@ -187,6 +187,12 @@ public sealed class Alarm
     /// <summary>Returns this revision as the first one, for those who were told of none before.</summary>
     public Alarm AsFirst() => new(this) { Revision = 1 };
 
+    /// <summary>Returns this revision with the effects of late delivery.</summary>
+    internal Alarm With(AlarmTiming timing) => timing == Timing ? this : new(this) { Timing = timing };
+
+    /// <summary>Returns this revision as one of another alarm.</summary>
+    internal Alarm With(AlarmId id) => new(this) { Id = id };
+
     /// <summary>Returns this revision as part of an incident.</summary>
     public Alarm In(AlarmId incident, ImmutableArray<AlarmKeyField> related, ImmutableArray<EntityLink> links) =>
         new(this) { Incident = incident, Related = related, Links = links };

@@ -15,10 +15,15 @@ public sealed class AlarmTargets
     private (SourceStream Stream, ulong Seq, ReadOnlyMemory<byte> Payload, int UnpackedLength) _batch;
     private byte[] _unpacked = [];
     private int? _unpackedLength;
+    private bool _isByTime;
+
+    /// <summary>Gets the edge of the current batch; empty between batches.</summary>
+    public string Edge => _batch.Stream.Edge ?? "";
 
     /// <summary>Sets the batch that the rules evaluate next, packed or not.</summary>
-    public void BeginBatch(SourceStream stream, ulong seq, ReadOnlyMemory<byte> payload, int unpackedLength) =>
-        (_batch, _unpackedLength) = ((stream, seq, payload, unpackedLength), null);
+    /// <remarks>If events count by time, from feature level 5 on, a batch can complete an alarm that ends in another stream.</remarks>
+    public void BeginBatch(SourceStream stream, ulong seq, ReadOnlyMemory<byte> payload, int unpackedLength, bool isByTime = true) =>
+        (_batch, _unpackedLength, _isByTime) = ((stream, seq, payload, unpackedLength), null, isByTime);
 
     /// <summary>Forgets the batch, so that a later alarm does not depend on it: a restored replica would not have it.</summary>
     public void EndBatch() => _batch = default;
@@ -39,7 +44,11 @@ public sealed class AlarmTargets
         if (!TryFindEvent(alarm, out var view)) return RaisingEvent.Unknown;
         links.Sightings.Read(view, Sightings.SourceOf(view), matcher.ChannelOf(view), isSample: true);
         var all = RaisingEvent.Of(view);
-        return all with { Related = all.Related.RemoveAll(one => !alarm.KeyValue(one.Field).IsEmpty) };
+        var related = all.Related.RemoveAll(one => !alarm.KeyValue(one.Field).IsEmpty);
+        if (!_isByTime || alarm.EventsOmitted > 0 || IsInBatch(alarm.Events[^1])) return all with { Related = related };
+
+        // A late event only stands in for the last one, which may be the successful login of another account.
+        return all with { Related = related.RemoveAll(one => Entity.Of(one)?.Role is EntityRole.User or EntityRole.TargetUser) };
     }
 
     /// <summary>Describes an event of the current batch, with all its entities.</summary>
@@ -50,7 +59,7 @@ public sealed class AlarmTargets
     {
         if (matcher.FindListRule(alarm.RuleId) is not { } rule) return [];
         var (names, time) = (new List<string>(), alarm.Last / 1_000_000_000);
-        if (alarm.Stream == _batch.Stream && BatchReader.TryOpenStart(Unpack(), out var events))
+        if (MayBeInBatch(alarm) && BatchReader.TryOpenStart(Unpack(), out var events))
         {
             var fuel = matcher.HasFuel ? new Fuel() : null;
             foreach (var id in alarm.Events.Where(IsInBatch))
@@ -71,7 +80,9 @@ public sealed class AlarmTargets
     }
 
     private bool TryFindEvent(Alarm alarm, out EventView view) =>
-        TryRead(alarm.Stream == _batch.Stream ? alarm.Events.Where(IsInBatch).Select(id => id.Index).LastOrDefault(-1) : -1, out view);
+        TryRead(MayBeInBatch(alarm) ? alarm.Events.Where(IsInBatch).Select(id => id.Index).LastOrDefault(-1) : -1, out view);
+
+    private bool MayBeInBatch(Alarm alarm) => alarm.Stream == _batch.Stream || (_isByTime && alarm.Events.Any(IsInBatch));
 
     private bool TryRead(int index, out EventView view)
     {

@@ -102,7 +102,7 @@ public sealed class CorrelationEngine
     public long Events => _events;
 
     /// <inheritdoc cref="TimeCounting.TooLate"/>
-    public long TooLateEvents => (_counting as TimeCounting)?.TooLate ?? 0;
+    public long TooLateEvents => ((_counting as TimeCounting)?.TooLate ?? 0) + State.Instances.TooLate;
 
     /// <summary>Gets whether it has ever processed a batch. Unlike the counters, that is part of the state.</summary>
     public bool HasBatches => State.Edges.Count > 0;
@@ -211,7 +211,7 @@ public sealed class CorrelationEngine
     /// <summary>Adapts restored cases to changed rules, which can withdraw predictions. The next batch or time does it too.</summary>
     public void AdoptRules(ICorrelationOutput output)
     {
-        State.Instances.AdoptRules();
+        State.Instances.AdoptRules(LatestTime);
         FlushFindings(output);
     }
 
@@ -313,7 +313,7 @@ public sealed class CorrelationEngine
     {
         var origin = State.Instances.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
         var item = new InstanceEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
-        State.Instances.Take(match, key, item);
+        State.Instances.Take(match, key, item with { IsReplayed = match.IsReplayed && !_limits.CountsByArrival });
         PublishFindings(output);
     }
 
@@ -326,13 +326,17 @@ public sealed class CorrelationEngine
     /// <summary>Publishes what processes have found. Other rules do not count predictions, because those can be withdrawn.</summary>
     private void PublishFindings(ICorrelationOutput output)
     {
-        while (State.Instances.Raised.TryDequeue(out var found))
+        while (State.Instances.Raised.Items.TryDequeue(out var next))
         {
+            var found = next.Alarm;
+            if (found.Revision == 1 && !_limits.CountsByArrival) found = found.With(AlarmTiming.Of(found.Last, LatestTime));
             output.OnAlarm(found);
             if (found.Revision == 1) _alarms++;
-            if (found.Process!.IsPrediction || !_rules.Counting.Contains(found.RuleId) || output.IsSuppressed(found)) continue;
-            var last = new Occurrence(found.Last, stream: 0, found.Events[^1].Seq, found.Events[^1].Index, count: 1, value: 0);
-            _publisher.Uncounted.Enqueue(new(found, last, new(found.Stream, found.Channels[0])));
+            if (found.Process!.IsPrediction || !_rules.Counting.Contains(found.RuleId)) continue;
+            var (seq, index) = EventLink.Split(next.Place);
+            var last = new Occurrence(found.Last, stream: 0, seq, index, count: 1, value: 0);
+            if (found.Timing.IsWithdrawn) _publisher.Uncounted.Enqueue(new(found, Last: null, Origin: default, Replaces: last));
+            else if (!output.IsSuppressed(found)) _publisher.Uncounted.Enqueue(new(found, last, new(found.Stream, found.Channels[0])));
         }
     }
 

@@ -52,7 +52,7 @@ internal static class EngineSnapshot
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
         OpenAlarmsForm.Write(destination, state.Open, edges, places);
         if (state.IsByTime) destination.WriteInt64(state.Serial);
-        if (state.Instances.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Instances.Processes);
+        if (state.Instances.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Instances.Processes, state.IsByTime);
     }
 
     public static EngineState Read(
@@ -100,7 +100,7 @@ internal static class EngineSnapshot
 
         OpenAlarmsForm.Read(ref reader, edited, state, edges, new(streams.Length, isByTime, IsImport: false));
         if (isByTime) state.Serial = reader.ReadInt64();
-        if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Instances.Processes);
+        if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Instances.Processes, isByTime);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");
     }

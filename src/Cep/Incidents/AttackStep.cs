@@ -30,7 +30,7 @@ internal enum TieReach : byte
 /// <param name="Name">The entity.</param>
 /// <param name="Reach">Which others.</param>
 /// <param name="IsSubject">Whether it is the entity that the alarm is about.</param>
-/// <param name="IsReplayed">Whether only replayed events show it, so that it joins no live alarm.</param>
+/// <param name="IsReplayed">Whether only replayed events show it, so that it joins no live alarm. Only below feature level 5.</param>
 internal readonly record struct Tie(EntityName Name, TieReach Reach, bool IsSubject, bool IsReplayed);
 
 /// <summary>What grouping remembers of a recent alarm.</summary>
@@ -40,8 +40,8 @@ internal sealed class AttackStep(long number, IncidentAlarm alarm, AlarmId id, R
 
     public AlarmId Id => id;
 
-    /// <summary>Gets the revision that was placed.</summary>
-    public IncidentAlarm Alarm { get; } = alarm;
+    /// <summary>Gets or sets the revision that was placed. Late events can change its times.</summary>
+    public IncidentAlarm Alarm { get; set; } = alarm;
 
     public RaisingEvent Raising { get; } = raising;
 
@@ -68,6 +68,9 @@ internal sealed class AttackStep(long number, IncidentAlarm alarm, AlarmId id, R
     public bool IsAttempt => HasSource && !HasEntered;
 
     public long Last { get; set; } = alarm.Last;
+
+    /// <summary>Gets or sets the agreed time of its latest revision. Only feature level 5 stores and uses it.</summary>
+    public long Revised { get; set; }
 
     public bool IsInFlood { get; set; }
 

@@ -10,30 +10,31 @@ public sealed class IncidentGrouper
     /// <summary>Most links that an alarm lists.</summary>
     public const int LinksMax = 8;
 
-    /// <summary>About the most memory in bytes, with copies: recent alarms, two tables of links, and the book.</summary>
+    /// <summary>About the most memory in bytes, with copies: recent alarms, two tables of links below level 5, and the book.</summary>
     public const long MemoryBytes = (3L * RecentSteps.BytesMax) + (2 * LinkTable.LinksMax * 1_536L) + (32 << 20);
 
     private const int ReviewedMax = 64; // Alarms for each batch.
     private const int ReviewedPerCall = 256, FurtherMax = 4;
+    private const long ByTime = -1; // Begins a state of feature level 5.
 
     private readonly Func<DeclaredLinks> _declared;
     private readonly int _maxLinks;
     private readonly long _maxStepBytes;
-    private LinkTable _live, _replayed;
+    private readonly bool _isByTime;
+    private LinkTable _links, _replayed; // The second one is empty from feature level 5 on.
     private RecentSteps _recent;
     private long _reviewFrom; // The number of the next alarm to group again; 0 for none.
 
     /// <summary>Creates one without state.</summary>
     /// <param name="declared">Returns the current assets and scans.</param>
     /// <param name="maxBytes">Its part of <see cref="MemoryBytes"/>, which scales the limits of alarms and links.</param>
-    public IncidentGrouper(Func<DeclaredLinks> declared, long maxBytes = MemoryBytes)
+    /// <param name="isByTime">Whether links have the times of their events, as from feature level 5 on.</param>
+    public IncidentGrouper(Func<DeclaredLinks> declared, long maxBytes, bool isByTime)
     {
-        _declared = declared;
+        (_declared, _isByTime) = (declared, isByTime);
         _maxLinks = (int)(LinkTable.LinksMax * maxBytes / MemoryBytes);
         _maxStepBytes = RecentSteps.BytesMax * maxBytes / MemoryBytes;
-        _live = new(_maxLinks);
-        _replayed = new(_maxLinks);
-        _recent = new(_maxStepBytes);
+        (_links, _replayed, _recent) = (new(_maxLinks, isByTime), new(_maxLinks, isByTime), new(_maxStepBytes, isByTime));
         Book.Moved = (alarm, incident) =>
         {
             if (_recent.Find(alarm) is { } step) _recent.SetIncident(step, incident);
@@ -52,8 +53,11 @@ public sealed class IncidentGrouper
     /// <summary>Gets the callback for how many links or alarms, as its first argument says, found no room.</summary>
     public Action<string, long> Dropped { get; init; } = (_, _) => { };
 
+    /// <summary>Gets or sets the agreed time, in nanoseconds since 1970 UTC. The caller sets it before each change.</summary>
+    public long Now { get; set; }
+
     /// <summary>Gets whether it knows neither alarms nor links.</summary>
-    public bool IsEmpty => Book.IsUnused && _live.Count + _replayed.Count == 0;
+    public bool IsEmpty => Book.IsUnused && _links.Count + _replayed.Count == 0;
 
     /// <summary>Gets whether <see cref="Review()"/> has work left.</summary>
     public bool IsReviewing => _reviewFrom > 0;
@@ -70,17 +74,24 @@ public sealed class IncidentGrouper
         List<AttackStep>? affected = null;
         for (var rest = matches.Sightings.Bytes; Sightings.TryTake(ref rest, out var seen, out var names);)
         {
+            if (!_isByTime) seen = seen with { Time = seen.Arrival };
             if (Entity.IsForAll(seen.Address) || (seen.IsReplayed && !EdgeState.IsPast(seen.Time, latest))) continue;
             if (!seen.IsReplayed && seen.Time > latest) seen = seen with { Time = latest };
             var channel = (uint)seen.Channel < channels.Length ? channels[seen.Channel] : CorrelationEngine.OtherChannel;
-            var link = (seen.IsReplayed ? _replayed : _live).Add(seen, names, channel, edge, ref replaced[(int)seen.Source]);
-            if (link is null or { Source: LinkSource.Login } or { Entity.IsNone: true }) continue;
-            foreach (var step in _recent.About($"a{link.Address}"))
+            var table = seen.IsReplayed && !_isByTime ? _replayed : _links;
+            var link = table.Add(seen, names, channel, edge, Now, ref replaced[(int)seen.Source]);
+            if (link is null or { Entity.IsNone: true }) continue;
+            var isLogin = link.Source == LinkSource.Login;
+            if (isLogin && !_isByTime) continue;
+            foreach (var step in _recent.About(isLogin ? link.Entity.Key : $"a{link.Address}"))
+            {
+                if (isLogin && step.Alarm.Last <= link.First) continue;
                 if (link.IsNear(step.Alarm.Last, link.IsLease ? Incidents.Longest : Incidents.Near)) (affected ??= []).Add(step);
+            }
         }
 
-        if (_live.Dropped + _replayed.Dropped > 0) Dropped("links", _live.Dropped + _replayed.Dropped);
-        _live.Dropped = _replayed.Dropped = 0;
+        if (_links.Dropped + _replayed.Dropped > 0) Dropped("links", _links.Dropped + _replayed.Dropped);
+        _links.Dropped = _replayed.Dropped = 0;
         if (affected?.Distinct().ToList() is not { } steps) return;
         foreach (var step in steps.Take(ReviewedMax)) Review(step);
         if (steps.Count > ReviewedMax) Dropped("reviews", steps.Count - ReviewedMax);
@@ -102,11 +113,26 @@ public sealed class IncidentGrouper
     {
         var step = Remember(alarm, raising, out var links);
         new IncidentJoiner(Book, _recent, Changed, Dropped).Join(step);
-        return alarm.In(step.Incident!.Value, raising.Related, links);
+        alarm = alarm.In(step.Incident!.Value, raising.Related, links);
+        if (alarm.Timing.IsWithdrawn) _recent.Remove(step);
+        return alarm;
     }
 
-    /// <summary>Notes that an alarm goes on.</summary>
-    public void Extend(Alarm alarm) => _recent.Find(alarm.Id)?.Last = alarm.Last;
+    /// <summary>Notes a revision. An alarm that late events have changed is grouped again, and a withdrawn one joins no others.</summary>
+    public void Revise(Alarm alarm)
+    {
+        if (_recent.Find(alarm.Id) is not { } step) return;
+        (step.Last, step.Revised) = (alarm.Last, Now);
+        if (alarm.Timing.IsWithdrawn)
+        {
+            _recent.Remove(step);
+        }
+        else if (_isByTime && alarm.Process is null && (alarm.First != step.Alarm.First || alarm.Timing.LateSeconds > 0))
+        {
+            _recent.Move(step, alarm.First, Math.Clamp(step.Alarm.Last, alarm.First, Math.Max(alarm.First, alarm.Last)));
+            new IncidentJoiner(Book, _recent, Changed, Dropped).Join(step);
+        }
+    }
 
     /// <summary>Returns whether the further events of an alarm matter. Those of an attempt only name more targets.</summary>
     public bool CanWiden(AlarmId alarm) => _recent.Find(alarm) is { IsAttempt: false, HasFailed: false, Further.Length: < FurtherMax };
@@ -118,6 +144,7 @@ public sealed class IncidentGrouper
         var related = next.Related.RemoveAll(field => step.Alarm.Key.Any(key => key.Field == field.Field));
         var known = step.Fields.Concat(step.Further.SelectMany(one => one.Related));
         if (next.Result == EventResult.Failed || related.All(known.Contains)) return;
+        step.Revised = Now;
         if (_recent.Widen(step, next with { Related = related }) is > 0 and var evicted) Dropped("alarms", evicted);
         if (_recent.Find(alarm) is not null) Review(step, isWider: true);
     }
@@ -125,6 +152,7 @@ public sealed class IncidentGrouper
     /// <summary>Adds alarms from before the upgrade, in the incidents that clients have computed for them.</summary>
     public void Adopt(IReadOnlyList<Alarm> alarms)
     {
+        Now = 0; // Replicas that restore at other times must evict the same alarms.
         var byId = alarms.ToDictionary(alarm => alarm.Id.ToString());
         var shown = alarms.Where(alarm => alarm.Process?.IsWithdrawn != true)
             .Select(alarm => Summarize(alarm) with { Id = alarm.Id.ToString(), Target = alarm.Target });
@@ -136,7 +164,7 @@ public sealed class IncidentGrouper
                 Book.Add(alarm.Id, byId[incident.Id].Id);
                 // The outcome is unknown. As a failure, the target ties nothing, as before.
                 var step = Remember(alarm, alarm.Target is { } target ? new([target], EventResult.Failed) : RaisingEvent.Unknown, out _);
-                step.IsInFlood = isFlood;
+                (step.IsInFlood, step.Revised) = (isFlood, step.Last);
                 _recent.SetIncident(step, Book.IncidentOf(alarm.Id));
             }
         }
@@ -158,7 +186,7 @@ public sealed class IncidentGrouper
     /// <summary>Removes the links that erased events have supplied.</summary>
     public void EraseLinks(Func<EntityLink, bool> isSupplied)
     {
-        List<SeenLink> removed = [.. _live.RemoveAll(IsSupplied), .. _replayed.RemoveAll(IsSupplied)];
+        List<SeenLink> removed = [.. _links.RemoveAll(IsSupplied), .. _replayed.RemoveAll(IsSupplied)];
         DropTies([.. removed.SelectMany(link => new[] { link.Entity.Key, $"a{link.Address}" })]);
 
         bool IsSupplied(SeenLink link) => isSupplied(EntityLinks.Describe(link));
@@ -167,11 +195,16 @@ public sealed class IncidentGrouper
     /// <summary>Writes the state.</summary>
     public void Snapshot(IBufferWriter<byte> destination)
     {
+        if (_isByTime) destination.WriteInt64(ByTime);
         destination.WriteInt64(_reviewFrom);
         Book.Write(destination);
-        _live.Write(destination);
-        _replayed.Write(destination);
-        destination.WriteList(_recent.All, step => step.Write(destination));
+        _links.Write(destination);
+        if (!_isByTime) _replayed.Write(destination);
+        destination.WriteList(_recent.All, step =>
+        {
+            step.Write(destination);
+            if (_isByTime) destination.WriteInt64(step.Revised);
+        });
     }
 
     /// <summary>Replaces the state. No bytes stand for the initial one.</summary>
@@ -180,12 +213,16 @@ public sealed class IncidentGrouper
     {
         var reader = new BinaryFormReader(state.IsEmpty ? new byte[(2 * sizeof(long)) + (4 * sizeof(int))] : state);
         _reviewFrom = reader.ReadInt64();
+        var wasByTime = _reviewFrom == ByTime;
+        if (wasByTime) _reviewFrom = reader.ReadInt64();
         Book.Read(ref reader);
-        _live = LinkTable.Read(ref reader, _maxLinks);
-        _replayed = LinkTable.Read(ref reader, _maxLinks);
-        _recent = new(_maxStepBytes);
-        foreach (var step in reader.ReadList(AttackStep.Read))
+        (_links, _replayed, _recent) = (new(_maxLinks, _isByTime), new(_maxLinks, _isByTime), new(_maxStepBytes, _isByTime));
+        _links.Read(ref reader, wasByTime);
+        if (!wasByTime) (_isByTime ? _links : _replayed).Read(ref reader, hasAgreedTimes: false);
+        for (var left = reader.ReadCount(1); left > 0; left--)
         {
+            var step = AttackStep.Read(ref reader);
+            step.Revised = wasByTime ? reader.ReadInt64() : step.Last;
             _recent.Add(step);
             _recent.SetIncident(step, Book.IncidentOf(step.Id) ?? throw new FormatException("An alarm has no incident."));
         }
@@ -198,6 +235,7 @@ public sealed class IncidentGrouper
     {
         var step = new AttackStep(_recent.All.Max?.Number + 1 ?? 1, Summarize(alarm), alarm.Id, raising, alarm.Replayed, alarm.Stream.Edge);
         (step.Ties, links) = TiesOf(step);
+        step.Revised = Now;
         if (_recent.Add(step) is > 0 and var evicted) Dropped("alarms", evicted);
         return step;
     }
@@ -225,8 +263,8 @@ public sealed class IncidentGrouper
 
     private (ImmutableArray<Tie> Ties, ImmutableArray<EntityLink> Links) TiesOf(AttackStep step)
     {
-        var live = Find(_live);
-        var all = step.IsReplayed ? Find(_live, _replayed) : live;
+        var live = Find(_links);
+        var all = step.IsReplayed && !_isByTime ? Find(_links, _replayed) : live;
         return (
             [.. all.Ties.Distinct().Select(tie => tie with { IsReplayed = !live.Ties.Exists(one => one.Name.Key == tie.Name.Key) })],
             [.. all.Links.Distinct().Take(LinksMax)]);

@@ -82,8 +82,10 @@ internal sealed class IncidentJoiner(IncidentBook book, RecentSteps recent, Acti
     {
         var (own, its, into) = (recent.SummaryOf(step), recent.SummaryOf(other), other.Incident!.Value);
         var size = book.SizeOf(into) + (step.Incident is { } placed ? book.SizeOf(placed) : 1);
-        var begin = Math.Min(own.Steps.Min!.Alarm.First, its.Steps.Min!.Alarm.First);
-        if (size > IncidentBook.AlarmsMax || Math.Max(step.Alarm.First, other.Alarm.First) - Incidents.Longest > begin) return;
+        var (begin, end) = recent.IsByTime
+            ? (Math.Min(own.Firsts.Min.Time, its.Firsts.Min.Time), Math.Max(own.Firsts.Max.Time, its.Firsts.Max.Time))
+            : (Math.Min(own.Steps.Min!.Alarm.First, its.Steps.Min!.Alarm.First), Math.Max(step.Alarm.First, other.Alarm.First));
+        if (size > IncidentBook.AlarmsMax || end - Incidents.Longest > begin) return;
         // Filling an incident with forged alarms does not keep the attack's next kind of step out of it.
         var isNews = step.Incident is null && !its.Rules.ContainsKey(step.Alarm.Rule);
         if (!isFlood && !isNews && (size > Incidents.AlarmsMax || HasTooManySubjects(own, its)))

@@ -32,6 +32,9 @@ internal sealed class SeenLink(
 
     public long Last { get; set; }
 
+    /// <summary>Gets or sets the agreed time at which an event last showed it. Only feature level 5 stores and uses it.</summary>
+    public long Confirmed { get; set; }
+
     public bool IsLease => Source is LinkSource.Dhcp or LinkSource.Vpn;
 
     public (LinkedListNode<SeenLink> Use, LinkedListNode<SeenLink> Reporter, LinkedListNode<SeenLink> Name) Nodes { get; set; }
@@ -39,8 +42,10 @@ internal sealed class SeenLink(
     public bool IsNear(long time, long reach = Incidents.Near) => time >= First - reach && time <= Last + reach;
 }
 
-/// <summary>The links that either live or replayed events have shown.</summary>
-internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
+/// <summary>The links that events have shown.</summary>
+/// <param name="maxLinks">The most links.</param>
+/// <param name="isByTime">Whether links have event times and expire by agreed time, as from feature level 5 on.</param>
+internal sealed class LinkTable(int maxLinks, bool isByTime)
 {
     public const int LinksMax = 16_384;
 
@@ -74,8 +79,8 @@ internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
     /// <summary>Returns whether an edge has seen leases in the block of 256 addresses around one.</summary>
     public bool HasLeasesNear(string edge, IpAddress address) => _leases.ContainsKey(KeyOf(edge, address));
 
-    /// <summary>Records a sighting. Returns its link if that is new.</summary>
-    public SeenLink? Add(in Sighting seen, ReadOnlySpan<byte> names, string channel, string edge, ref int replaced)
+    /// <summary>Records a sighting at an agreed time. Returns its link if that is new.</summary>
+    public SeenLink? Add(in Sighting seen, ReadOnlySpan<byte> names, string channel, string edge, long now, ref int replaced)
     {
         var name = names[..seen.NameLength];
         var detail = names[seen.NameLength..];
@@ -89,7 +94,7 @@ internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
                 (count, idlest) = (count + 1, idlest?.Last <= one.Last ? idlest : one);
                 var isSame = Is(detail, one.Detail) && (Is(name, one.Name) || (one.IsLease && name.IsEmpty && !detail.IsEmpty));
                 if (!isSame || !(one.IsLease ? one == lease : one.IsNear(seen.Time))) continue;
-                (one.First, one.Last) = (Math.Min(one.First, seen.Time), Math.Max(one.Last, seen.Time));
+                (one.First, one.Last, one.Confirmed) = (Math.Min(one.First, seen.Time), Math.Max(one.Last, seen.Time), now);
                 _byUse.Remove(one.Nodes.Use);
                 _byUse.AddLast(one.Nodes.Use);
                 return null;
@@ -100,10 +105,10 @@ internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
         var isOwn = seen.Source is LinkSource.Host or LinkSource.Sender;
         var isCrowded = count == (isOwn ? NamesMax : PerAddressMax);
         if (isCrowded && isOwn && idlest!.IsNear(seen.Time, EntityLinks.Handover)) return null;
-        if ((isCrowded || Count >= maxLinks) && !MakeRoom(isCrowded ? idlest : null, seen, ref replaced)) return null;
+        if ((isCrowded || Count >= maxLinks) && !MakeRoom(isCrowded ? idlest : null, seen, now, ref replaced)) return null;
         var reporter = $"{edge} {(byte)seen.Source} {(seen.Source == LinkSource.Sender ? 0 : seen.Sender)}";
         var link = new SeenLink(_next, seen.Address, seen.Source, EventText.Decode(name), EventText.Decode(detail), channel, reporter);
-        link.First = link.Last = seen.Time;
+        (link.First, link.Last, link.Confirmed) = (seen.Time, seen.Time, now);
         Index(_byUse.AddLast(link));
         return link;
     }
@@ -125,20 +130,27 @@ internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
         foreach (var text in (ReadOnlySpan<string>)[link.Name, link.Detail, link.Channel, link.Reporter]) to.WriteText(text);
         to.WriteInt64(link.First);
         to.WriteInt64(link.Last);
+        if (isByTime) to.WriteInt64(link.Confirmed);
     });
 
-    public static LinkTable Read(ref BinaryFormReader reader, int maxLinks = LinksMax)
+    /// <summary>Adds stored links. Those of addresses that it has already, and those beyond its limit, are dropped.</summary>
+    public void Read(ref BinaryFormReader reader, bool hasAgreedTimes)
     {
-        var table = new LinkTable(maxLinks);
-        var nodes = reader.ReadList((ref from) => table._byUse.AddLast(new SeenLink(
-            (long)from.ReadVariable(), new(from.ReadId().Value), (LinkSource)from.ReadByte(),
-            from.ReadText(), from.ReadText(), from.ReadText(), from.ReadText())
+        var offset = _next;
+        var links = reader.ReadList((ref from) =>
         {
-            First = from.ReadInt64(),
-            Last = from.ReadInt64(),
-        }));
-        foreach (var node in nodes.OrderBy(node => node.Value.Number)) table.Index(node);
-        return table;
+            var link = new SeenLink(
+                offset + (long)from.ReadVariable(), new(from.ReadId().Value), (LinkSource)from.ReadByte(),
+                from.ReadText(), from.ReadText(), from.ReadText(), from.ReadText());
+            (link.First, link.Last) = (from.ReadInt64(), from.ReadInt64());
+            link.Confirmed = hasAgreedTimes ? from.ReadInt64() : link.Last;
+            return link;
+        });
+        var nodes = Count == 0
+            ? links.Select(_byUse.AddLast).ToList()
+            : [.. links.Where(link => !_byAddress.ContainsKey(link.Address)).Reverse().Take(maxLinks - Count).Select(_byUse.AddFirst)];
+        Dropped += links.Length - nodes.Count;
+        foreach (var node in nodes.OrderBy(node => node.Value.Number)) Index(node);
     }
 
     private static bool Is(ReadOnlySpan<byte> bytes, string text) =>
@@ -155,10 +167,13 @@ internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
         if ((_leases[key] = _leases.GetValueOrDefault(key) + change) == 0) _leases.Remove(key);
     }
 
-    private bool MakeRoom(SeenLink? ofAddress, in Sighting seen, ref int replaced)
+    private bool MakeRoom(SeenLink? ofAddress, in Sighting seen, long now, ref int replaced)
     {
         var old = ofAddress ?? _byUse.First!.Value;
-        if (seen.IsReplayed ? old.IsNear(seen.Time) : seen.Time <= old.Last + Incidents.Near) // A backlog expires nothing.
+        var isCurrent = isByTime && ofAddress is null ? now <= old.Confirmed + Incidents.Near
+            : seen.IsReplayed && !isByTime ? old.IsNear(seen.Time)
+            : seen.Time <= old.Last + Incidents.Near; // A backlog expires nothing.
+        if (isCurrent)
         {
             Dropped++;
             // Without its next lease, an address would stay with the previous holder.

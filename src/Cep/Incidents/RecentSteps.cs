@@ -4,7 +4,9 @@ using Massif.Query;
 namespace Massif.Cep;
 
 /// <summary>The recent alarms, by entity and by incident. The rule with the most alarms loses its oldest first.</summary>
-internal sealed class RecentSteps(long maxBytes = RecentSteps.BytesMax)
+/// <param name="maxBytes">The most memory.</param>
+/// <param name="isByTime">Whether alarms expire by agreed time, as from feature level 5 on.</param>
+internal sealed class RecentSteps(long maxBytes, bool isByTime)
 {
     public const int BytesMax = 16 * 1024 * 1024;
 
@@ -15,6 +17,8 @@ internal sealed class RecentSteps(long maxBytes = RecentSteps.BytesMax)
     private readonly Dictionary<AlarmId, IncidentSummary> _byIncident = [];
     private readonly Shares<AttackStep> _byRule = new();
     private long _bytes;
+
+    public bool IsByTime => isByTime;
 
     public SortedSet<AttackStep> All { get; } = new(IncidentSummary.ByNumber);
 
@@ -65,6 +69,14 @@ internal sealed class RecentSteps(long maxBytes = RecentSteps.BytesMax)
         if (incident is { } id) _byIncident[id] = (_byIncident.GetValueOrDefault(id) ?? new()).Count(step, 1);
     }
 
+    /// <summary>Changes the period of the events that raise an alarm.</summary>
+    public void Move(AttackStep step, long first, long last)
+    {
+        var summary = SummaryOf(step).Count(step, -1);
+        step.Alarm = step.Alarm with { First = first, Last = last };
+        summary.Count(step, 1);
+    }
+
     public void SetTies(AttackStep step, ImmutableArray<Tie> ties)
     {
         foreach (var key in step.Ties.Select(tie => tie.Name.Key))
@@ -89,12 +101,15 @@ internal sealed class RecentSteps(long maxBytes = RecentSteps.BytesMax)
         var evicted = 0;
         for (_bytes += step.Bytes; _bytes > maxBytes;)
         {
-            var old = All.Min!.Last + Incidents.Near < step.Alarm.First && !step.IsReplayed ? All.Min : _byRule.Largest.First!.Value;
-            if (old.Last + Incidents.Near >= step.Alarm.First) evicted++;
+            var old = IsOver(All.Min!) && (isByTime || !step.IsReplayed) ? All.Min! : _byRule.Largest.First!.Value;
+            if (!IsOver(old)) evicted++;
             Remove(old);
         }
 
         return evicted;
+
+        bool IsOver(AttackStep old) =>
+            isByTime ? old.Revised + Incidents.Near < step.Revised : old.Last + Incidents.Near < step.Alarm.First;
     }
 }
 
@@ -106,6 +121,9 @@ internal sealed class IncidentSummary
     public static Comparer<AttackStep> ByNumber { get; } = Comparer<AttackStep>.Create((one, other) => one.Number.CompareTo(other.Number));
 
     public SortedSet<AttackStep> Steps { get; } = new(ByNumber);
+
+    /// <summary>Gets the times of the alarms' first events.</summary>
+    public SortedSet<(long Time, long Number)> Firsts { get; } = [];
 
     public Dictionary<string, int> Subjects { get; } = [];
 
@@ -123,6 +141,7 @@ internal sealed class IncidentSummary
     public IncidentSummary Count(AttackStep step, int change)
     {
         _ = change > 0 ? Steps.Add(step) : Steps.Remove(step);
+        _ = change > 0 ? Firsts.Add((step.Alarm.First, step.Number)) : Firsts.Remove((step.Alarm.First, step.Number));
         Add(Subjects, step.Subject?.Value ?? "");
         Add(Rules, step.Alarm.Rule);
         if (!step.HasFailed) Add(Gains, step.Alarm.Rule);

@@ -30,15 +30,7 @@ internal static class InstanceAlarms
     /// <summary>Returns the first revision of a finding, or the second one of a prediction if <c>cameTrue</c> has a value.</summary>
     public static Alarm Make(ProcessState process, InstanceTable table, ProcessInstance one, Prediction found, long time, bool? cameTrue)
     {
-        var goal = found.Goal == NoGoal ? null : one.Model.Goals[found.Goal].Goal;
-        var finding = new ProcessFinding(
-            found.Kind, goal?.Name ?? "", found.Steps, cameTrue == false, cameTrue == true, one.Model.Activities[one.LastActivity]);
-        var rule = process.Rule with
-        {
-            Version = one.Version.Number,
-            Title = $"{process.Rule.Title}: {Describe(finding)}",
-            Severity = SeverityOf(found.Kind, goal?.Severity ?? process.Rule.Severity),
-        };
+        var (rule, finding) = Describe(process, one, found, one.LastActivity, cameTrue);
         var (isFirst, last, trail) = (cameTrue is null, Math.Max(time, one.Last), one.Trail.ToArray());
         // The second revision lists the event that settled the prediction, unless the first has it already.
         ImmutableArray<EventId> events = isFirst ? [.. trail.Select(link => link.Id).Distinct()]
@@ -52,7 +44,7 @@ internal static class InstanceAlarms
             Stream = one.Trail[^1].Origin.Stream,
             Edges = [.. trail.Select(link => link.Origin.Stream.Edge).Distinct().Order(StringComparer.Ordinal)],
             Channels = one.Channels,
-            Replayed = table.Edge.Length > 0,
+            Replayed = table.Edge.Length > 0 || one.Is(InstanceMarks.Replayed),
             First = one.First,
             Last = last,
             Closes = isFirst && finding.IsPrediction ? one.Last + one.Model.Expires : last,
@@ -60,6 +52,45 @@ internal static class InstanceAlarms
             Events = events,
             EventsOmitted = isFirst ? int.CreateSaturating(one.Count - trail.Length) : 0,
         };
+    }
+
+    /// <summary>Returns the last revision of a finding that late events have refuted.</summary>
+    public static Alarm Refute(ProcessState process, InstanceTable table, ProcessInstance one, in PastFinding past)
+    {
+        var (rule, finding) = Describe(process, one, past.Found, past.Activity, cameTrue: false);
+        var current = Make(process, table, one, past.Found, past.Time, cameTrue: false);
+        return new(rule, process.KeyNames, one.Key)
+        {
+            Id = past.Found.Id,
+            Revision = finding.IsPrediction ? 3 : 2,
+            Process = finding,
+            Timing = new(LateSeconds: 0, AlarmWithdrawal.Refuted),
+            Stream = current.Stream,
+            Edges = current.Edges,
+            Channels = current.Channels,
+            Replayed = current.Replayed,
+            First = Math.Min(one.First, past.Time),
+            Last = past.Time,
+            Closes = past.Time,
+            Count = past.Found.Count,
+            Events = [],
+            EventsOmitted = 0,
+        };
+    }
+
+    private static (RuleDefinition Rule, ProcessFinding Finding) Describe(
+        ProcessState process, ProcessInstance one, Prediction found, int activity, bool? cameTrue)
+    {
+        var goal = found.Goal == NoGoal ? null : one.Model.Goals[found.Goal].Goal;
+        var finding = new ProcessFinding(
+            found.Kind, goal?.Name ?? "", found.Steps, cameTrue == false, cameTrue == true, one.Model.Activities[activity]);
+        var rule = process.Rule with
+        {
+            Version = one.Version.Number,
+            Title = $"{process.Rule.Title}: {Describe(finding)}",
+            Severity = SeverityOf(found.Kind, goal?.Severity ?? process.Rule.Severity),
+        };
+        return (rule, finding);
     }
 
     private static AlarmSeverity SeverityOf(ProcessFindingKind kind, AlarmSeverity ofViolation) => kind switch
@@ -71,7 +102,7 @@ internal static class InstanceAlarms
 
     private static string Describe(ProcessFinding finding) => finding switch
     {
-        { IsWithdrawn: true } => $"warning about \"{finding.Goal}\" withdrawn",
+        { IsWithdrawn: true, IsPrediction: true } => $"warning about \"{finding.Goal}\" withdrawn",
         { CameTrue: true } => $"warning about \"{finding.Goal}\" came true",
         { Kind: ProcessFindingKind.Deviated } => $"unexpected step \"{finding.Activity}\"",
         { Kind: ProcessFindingKind.Violated } => $"\"{finding.Goal}\" violated",

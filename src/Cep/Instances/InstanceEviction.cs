@@ -3,7 +3,7 @@ namespace Massif.Cep;
 /// <summary>Chooses the cases to evict. Senders choose the keys, so each edge has an equal share, and within it each process.</summary>
 internal static class InstanceEviction
 {
-    /// <summary>Returns the cases beyond their share of some bytes: finished ones first, then the longest idle.</summary>
+    /// <summary>Returns the cases beyond their share of some bytes: finished ones first, then the longest idle by arrival.</summary>
     public static List<(ProcessState Process, InstanceTable Table, ProcessInstance Instance)> Choose(
         IEnumerable<ProcessState> processes, long bytes)
     {
@@ -20,7 +20,7 @@ internal static class InstanceEviction
             foreach (var part in edge.Where(part => part.Bytes > share))
             {
                 var excess = part.Bytes - share;
-                foreach (var one in part.Instances.OrderBy(IsActive).ThenBy(one => one.Last).TakeWhile(_ => excess > 0))
+                foreach (var one in part.Instances.OrderBy(IsActive).ThenBy(one => one.Last + one.Lag).TakeWhile(_ => excess > 0))
                 {
                     chosen.Add((part.Process, part.Table, one));
                     excess -= one.Bytes;
@@ -36,6 +36,6 @@ internal static class InstanceEviction
     {
         for (var goal = 0; goal < one.Deadlines.Length; goal++)
             if (one.Model.Goals[goal].IsWaiting(one.Position.Goals[goal])) return true;
-        return !one.Is(InstanceMarks.Finished) || one.Held is not null;
+        return one.IsRunning || one.Held is not null;
     }
 }

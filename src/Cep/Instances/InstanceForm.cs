@@ -1,10 +1,12 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using Massif.Query;
 
 namespace Massif.Cep;
 
 /// <summary>Writes or reads the cases of one snapshot. Names and origins are written once, and then referred to by number.</summary>
-internal sealed class InstanceForm
+/// <param name="isByTime">Whether it has the form of feature level 5.</param>
+internal sealed class InstanceForm(bool isByTime)
 {
     private readonly OrderedDictionary<string, string> _names = new(StringComparer.Ordinal);
     private readonly OrderedDictionary<EventOrigin, InstanceOrigin> _origins = [];
@@ -30,18 +32,12 @@ internal sealed class InstanceForm
         foreach (var link in one.Trail) WriteLink(destination, link);
         destination.WriteVariable((ulong)one.Channels.Length);
         foreach (var channel in one.Channels) WriteName(destination, channel);
-        destination.WriteByte((byte)(one.Held?.Count ?? 0));
-        if (one.Held is null) return;
-        foreach (var item in one.Held)
-        {
-            WriteLink(destination, item.Link);
-            destination.WriteInt64(item.Time);
-            destination.WriteInt64(item.Arrived);
-            destination.WriteInt64(item.Value);
-            destination.WriteVariable(item.Count);
-        }
-
-        destination.WriteInt64(one.Release);
+        WriteEvents(destination, CollectionsMarshal.AsSpan(one.Held));
+        if (one.Held is not null) destination.WriteInt64(one.Release);
+        if (!isByTime) return;
+        destination.WriteVariable((ulong)one.Lag);
+        destination.WriteFlag(one.History is not null);
+        if (one.History is { } history) WriteHistory(destination, history);
     }
 
     public ProcessInstance Read(ref BinaryFormReader reader, ProcessState process)
@@ -65,13 +61,11 @@ internal sealed class InstanceForm
         for (var goal = 0; goal < model.Goals.Length; goal++) one.Position.Goals[goal] = reader.ReadByte();
         foreach (ref var link in one.Trail) link = ReadLink(ref reader);
         for (var left = reader.ReadVariable(); left > 0; left--) one.Channels = one.Channels.Add(ReadName(ref reader));
-        for (var left = reader.ReadByte(); left > 0; left--)
-        {
-            (one.Held ??= []).Add(
-                new(ReadLink(ref reader), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), (uint)reader.ReadVariable()));
-        }
-
+        for (var left = reader.ReadByte(); left > 0; left--) (one.Held ??= []).Add(ReadEvent(ref reader));
         if (one.Held is not null) one.Release = reader.ReadInt64();
+        if (!isByTime) return one;
+        one.Lag = (long)reader.ReadVariable();
+        if (reader.ReadFlag()) one.History = ReadHistory(ref reader, model);
         return one;
     }
 
@@ -111,11 +105,69 @@ internal sealed class InstanceForm
         for (var i = 0; i < predictions.Length; i++)
         {
             var id = new AlarmId(new(reader.ReadUInt64(), reader.ReadUInt64()));
-            var (goal, kind) = (Below(goals, reader.ReadByte()), (ProcessFindingKind)reader.ReadByte());
-            predictions[i] = new(id, goal, kind, reader.ReadInt32(), reader.ReadInt64());
+            var (goal, kind) = (reader.ReadByte(), (ProcessFindingKind)reader.ReadByte());
+            predictions[i] = new(
+                id, kind == ProcessFindingKind.Deviated ? InstanceAlarms.NoGoal : Below(goals, goal), kind,
+                reader.ReadInt32(), reader.ReadInt64());
         }
 
         return predictions;
+    }
+
+    private void WriteEvents(IBufferWriter<byte> destination, ReadOnlySpan<InstanceEvent> events)
+    {
+        destination.WriteByte((byte)events.Length);
+        foreach (var item in events)
+        {
+            WriteLink(destination, item.Link);
+            destination.WriteInt64(item.Time);
+            destination.WriteInt64(item.Arrived);
+            destination.WriteInt64(item.Value);
+            destination.WriteVariable(item.Count);
+            if (isByTime) destination.WriteFlag(item.IsReplayed);
+        }
+    }
+
+    private InstanceEvent ReadEvent(ref BinaryFormReader reader) =>
+        new(ReadLink(ref reader), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), (uint)reader.ReadVariable())
+        {
+            IsReplayed = isByTime && reader.ReadFlag(),
+        };
+
+    private void WriteHistory(IBufferWriter<byte> destination, InstanceHistory history)
+    {
+        destination.WriteVariable((ulong)(history.Start - ModelPosition.New));
+        destination.WriteInt64(history.From);
+        destination.WriteInt64(history.Passed);
+        destination.WriteBytes(MemoryMarshal.AsBytes<InstanceMarks>(history.Ended));
+        WritePredictions(destination, Array.ConvertAll(history.Findings, past => past.Found));
+        foreach (var past in history.Findings)
+        {
+            destination.WriteInt64(past.Time);
+            destination.WriteVariable(past.Place);
+            destination.WriteByte(past.Activity);
+            destination.WriteInt64(past.Raised);
+        }
+
+        WriteEvents(destination, CollectionsMarshal.AsSpan(history.Events));
+    }
+
+    private InstanceHistory ReadHistory(ref BinaryFormReader reader, ProcessModel model)
+    {
+        var history = new InstanceHistory(Below(model.Net.Count + 1, reader.ReadVariable()) + ModelPosition.New, reader.ReadInt64())
+        {
+            Passed = reader.ReadInt64(),
+            Ended = MemoryMarshal.Cast<byte, InstanceMarks>(reader.ReadBytes()).ToArray(),
+        };
+        foreach (var found in ReadPredictions(ref reader, model.Goals.Length))
+        {
+            var (time, place) = (reader.ReadInt64(), reader.ReadVariable());
+            var activity = (byte)Below(model.Activities.Length, reader.ReadByte());
+            history.Findings = [.. history.Findings, new(found, time, place, activity, reader.ReadInt64())];
+        }
+
+        for (var left = reader.ReadByte(); left > 0; left--) history.Events.Add(ReadEvent(ref reader));
+        return history;
     }
 
     private void WriteName(IBufferWriter<byte> destination, string name)

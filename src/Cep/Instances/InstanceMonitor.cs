@@ -1,25 +1,32 @@
 namespace Massif.Cep;
 
 /// <summary>Applies activities and the passing of time to one case, and raises its findings.</summary>
-internal readonly struct InstanceMonitor(ProcessState process, InstanceTable table, ProcessInstance one, Queue<Alarm> raised)
+internal readonly struct InstanceMonitor(ProcessState process, InstanceTable table, ProcessInstance one, RaisedFindings raised)
 {
-    /// <summary>Gets the event time after which a warning, a deadline or the expiry is due.</summary>
-    public long Due => Math.Min(Expiry, NextTimer().Time);
+    /// <summary>Gets the time after which a warning, a deadline, the expiry or the end of the wait for late events is due.</summary>
+    public long Due =>
+        one.Lag + (one.Is(InstanceMarks.Expired) ? Expiry + CorrelationLimits.LatenessMax : Math.Min(Expiry, NextTimer().Time));
 
     private long Expiry => one.Last + one.Model.Expires;
 
     public void Apply(in InstanceEvent item)
     {
-        var edge = item.Link.Origin.Stream.Edge;
-        if (one.Count > 0 && !PassTime(item.Time)) Restart(edge, new() { Net = ModelPosition.New });
+        TryRestart(item);
         for (var repeats = Math.Min(item.Count, ProcessGoal.CountMax + 1); repeats > 0; repeats--)
         {
-            if (one.Model.HasEnded(one.Position) && process.Current.Model.Net.Allows(NetAutomaton.Start, item.Activity))
-                Restart(edge, new() { Net = NetAutomaton.Start });
+            TryRestartEnded(item);
             if (one.Version.ActivityOf(item) is >= 0 and var activity) Step(item, activity);
         }
 
         if (Due is var due && due < one.Due) table.SetDue(one, due);
+    }
+
+    /// <summary>Fires the timers before an event, and begins a new case if the event does. Returns whether it does.</summary>
+    public bool TryRestart(in InstanceEvent item)
+    {
+        if (one.Count == 0 || PassTime(item.Time)) return TryRestartEnded(item);
+        Restart(item.Link.Origin.Stream.Edge, new() { Net = ModelPosition.New });
+        return true;
     }
 
     /// <summary>Fires the timers before an event time. Returns false if the case has expired.</summary>
@@ -27,13 +34,15 @@ internal readonly struct InstanceMonitor(ProcessState process, InstanceTable tab
     {
         while (NextTimer() is var (time, goal) && time < now)
         {
+            NotePassed(time);
             if (time == one.Deadlines[goal]) Violate(goal, time);
             else Predict(goal, ProcessFindingKind.DueSoon, 0, time);
         }
 
         if (now <= Expiry) return true;
         WithdrawAll(Expiry);
-        if (!one.Is(InstanceMarks.Finished)) process.Expired++;
+        NotePassed(Expiry);
+        process.Mark(one, InstanceMarks.Expired);
         return false;
     }
 
@@ -50,17 +59,38 @@ internal readonly struct InstanceMonitor(ProcessState process, InstanceTable tab
             if (prediction.Goal == goal) Settle(prediction, isViolated, time);
     }
 
-    private void Restart(string edge, ModelPosition position)
+    public void Restart(string edge, ModelPosition position)
     {
         process.Started++;
+        if (one.History is { } history) history.Ended = [.. history.Ended, one.Marks];
         one.MoveTo(process.Current, position);
         (one.Owner, one.Marks, one.Count) = (edge, InstanceMarks.None, 0);
+    }
+
+    public void Settle(Prediction prediction, bool cameTrue, long time)
+    {
+        one.Predictions = Array.FindAll(one.Predictions, other => other != prediction);
+        Publish(prediction, time, cameTrue);
+    }
+
+    private bool TryRestartEnded(in InstanceEvent item)
+    {
+        if (!one.Model.HasEnded(one.Position) || !process.Current.Model.Net.Allows(NetAutomaton.Start, item.Activity)) return false;
+        Restart(item.Link.Origin.Stream.Edge, new() { Net = NetAutomaton.Start });
+        return true;
+    }
+
+    private void NotePassed(long timer)
+    {
+        if (one.History is { } history) history.Passed = Math.Max(history.Passed, timer + 1);
     }
 
     private void Step(in InstanceEvent item, int activity)
     {
         var (model, before) = (one.Model, one.Position);
         var (fits, violated) = model.Step(ref one.Position, activity);
+        process.Mark(one, InstanceMarks.Replayed, item.IsReplayed && (one.Count == 0 || one.Is(InstanceMarks.Replayed)));
+        process.Mark(one, InstanceMarks.Expired, isSet: false);
         one.Add(item, activity);
         process.Mark(one, InstanceMarks.Finished, model.Net.CanEnd(one.Position.Net));
         if (!fits && !one.Is(InstanceMarks.Deviated | InstanceMarks.Uncertain))
@@ -152,13 +182,15 @@ internal readonly struct InstanceMonitor(ProcessState process, InstanceTable tab
     private Prediction Raise(int goal, ProcessFindingKind kind, int steps, long time)
     {
         var found = new Prediction(InstanceAlarms.IdOf(process, one, goal, kind), goal, kind, steps, one.Count);
-        raised.Enqueue(InstanceAlarms.Make(process, table, one, found, time, cameTrue: null));
+        Publish(found, time, cameTrue: null);
         return found;
     }
 
-    private void Settle(Prediction prediction, bool cameTrue, long time)
+    private void Publish(Prediction found, long time, bool? cameTrue)
     {
-        one.Predictions = Array.FindAll(one.Predictions, other => other != prediction);
-        raised.Enqueue(InstanceAlarms.Make(process, table, one, prediction, time, cameTrue));
+        var (alarm, place) = (InstanceAlarms.Make(process, table, one, found, time, cameTrue), one.Trail[^1].Place);
+        raised.Items.Enqueue((alarm, place));
+        if (one.History is { } history && (cameTrue ?? !alarm.Process!.IsPrediction))
+            history.Findings = [.. history.Findings, new(found, alarm.Last, place, one.LastActivity, raised.Now)];
     }
 }

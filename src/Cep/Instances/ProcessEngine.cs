@@ -7,7 +7,7 @@ namespace Massif.Cep;
 /// <summary>The part of correlation that follows the cases of all processes (docs/detect/processes.md).</summary>
 /// <param name="rules">The rules.</param>
 /// <param name="limits">The memory limit.</param>
-/// <param name="delay">How long live timers wait for events in transit, in nanoseconds.</param>
+/// <param name="delay">How long timers wait for events in transit, in nanoseconds.</param>
 internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, long delay)
 {
     /// <summary>How many cases to load at once.</summary>
@@ -15,6 +15,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
 
     private const int OriginsMax = 1_024, SpareListsMax = 8_192;
     private const long Tick = 250_000_000; // An idle domain needs a round of agreement for each deadline, so deadlines are rounded up.
+    private const long LateWait = 10_000_000_000; // The rest of a backlog follows within seconds, but not in order.
 
     private readonly ProcessState?[] _byRule = new ProcessState?[rules.Rules.Length];
     private readonly Dictionary<EventOrigin, InstanceOrigin> _origins = [];
@@ -27,10 +28,13 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     public List<ProcessState> Processes { get; } = [];
 
     /// <summary>Gets the alarms that the caller has yet to publish.</summary>
-    public Queue<Alarm> Raised { get; } = new();
+    public RaisedFindings Raised { get; } = new();
 
     /// <summary>Gets how many active cases this instance has evicted; not part of the state.</summary>
     public long Evicted { get; private set; }
+
+    /// <summary>Gets how many events counted after later ones, because their case no longer had those; not part of the state.</summary>
+    public long TooLate { get; private set; }
 
     /// <summary>Gets the agreed time at which <see cref="OnTime"/> has work; the maximum if it has none.</summary>
     public long Deadline
@@ -44,9 +48,10 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         }
     }
 
-    /// <summary>Adapts a restored state to the rules, which may differ from those that wrote it. It must precede other changes.</summary>
-    public void AdoptRules()
+    /// <summary>Sets the agreed time, and adapts a restored state to the rules and the level. It must precede other changes.</summary>
+    public void AdoptRules(long now)
     {
+        Raised.Now = now;
         if (_hasAdoptedRules) return;
         _hasAdoptedRules = true;
         foreach (var process in Processes.ToList())
@@ -58,6 +63,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
                 continue;
             }
 
+            if (!limits.CountsByArrival) MergeTables(process);
             if (!model.Bytes.SequenceEqual(process.Current.Model.Bytes))
             {
                 Release(process, long.MaxValue);
@@ -94,24 +100,28 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
 
     public void Take(in RuleMatch match, ReadOnlySpan<byte> key, in InstanceEvent item)
     {
-        var (rule, isReplayed) = (match.Rule, match.IsReplayed);
+        var (rule, isReplayed) = (match.Rule, match.IsReplayed && limits.CountsByArrival);
         var (process, edge) = (_byRule[rule] ??= Add(rules.Rules[rule]), item.Link.Origin.Stream.Edge);
         var table = isReplayed ? process.TableOf(edge) : process.Live;
         var one = table.ByKey.Find(key, match.KeyHash);
         var before = one?.Bytes ?? 0;
         if (one is null)
         {
-            var due = item.Time + process.Current.Model.FirstTimer;
+            var due = item.Time + process.Current.Model.FirstTimer + LagOf(item.Time, item.Arrived);
             table.Add(one = new(key.ToArray(), ++process.Started, process.Current, edge) { Last = item.Time, Due = due });
+            if (!limits.CountsByArrival) one.History = new(ModelPosition.New, from: EventTime.Never);
         }
 
-        if (isReplayed || process.Current.Model.Grace == 0) Monitor(process, table, one).Apply(item);
-        else Hold(process, one, item);
+        var isLate = !limits.CountsByArrival && AlarmTiming.Of(item.Time, item.Arrived).LateSeconds > 0;
+        if (!limits.CountsByArrival && InstanceRevision.IsTooLate(one, item.Time)) TooLate++;
+        if (isLate) Hold(process, one, item with { Arrived = item.Arrived + LateWait }, InstanceHistory.EventsMax);
+        else if (isReplayed || (process.Current.Model.Grace == 0 && one.Held is null)) Apply(process, table, one, item);
+        else Hold(process, one, item, ProcessInstance.HeldMax);
         _bytes += one.Bytes - before;
         KeepWithinLimit();
     }
 
-    /// <summary>Advances live cases to an agreed time.</summary>
+    /// <summary>Advances the cases to an agreed time.</summary>
     public void OnTime(long now)
     {
         foreach (var process in Processes)
@@ -123,7 +133,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         KeepWithinLimit();
     }
 
-    /// <summary>Advances the replayed cases of an edge to the time of its latest line.</summary>
+    /// <summary>Advances the replayed cases of an edge to the time of its latest line, below feature level 5.</summary>
     public void OnReplayedTime(string edge, long time)
     {
         foreach (var process in Processes) PassTime(process, process.TableOf(edge), time);
@@ -141,6 +151,12 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
                 Monitor(process, process.Live, one).WithdrawAll(one.Last);
                 process.Live.Remove(one);
             }
+
+            foreach (var one in process.Live.Instances.Where(one => one.Last + one.Lag > time).ToList())
+            {
+                one.Lag = time - one.Last;
+                process.Live.SetDue(one, Monitor(process, process.Live, one).Due);
+            }
         }
     }
 
@@ -155,14 +171,14 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
             {
                 _bytes -= one.Bytes;
                 table.Remove(one);
-                if (!one.Is(InstanceMarks.Finished)) process.Evicted++;
+                if (one.IsRunning) process.Evicted++;
             }
 
             table.Compact();
         }
 
-        bool HasErased(ProcessInstance one) =>
-            one.Trail.ToArray().Concat(one.Held?.Select(held => held.Link) ?? []).Any(link => isErased(link.Id));
+        bool HasErased(ProcessInstance one) => (one.Held ?? []).Concat(one.History?.Events ?? []).Select(item => item.Link)
+            .Concat(one.Trail.ToArray()).Any(link => isErased(link.Id));
     }
 
     /// <summary>Applies all held events without waiting.</summary>
@@ -182,6 +198,36 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
 
     private InstanceMonitor Monitor(ProcessState process, InstanceTable table, ProcessInstance one) => new(process, table, one, Raised);
 
+    private long LagOf(long time, long now) => limits.CountsByArrival || now >= EventTime.Max ? 0 : Math.Max(0, now - time - delay);
+
+    private void Apply(ProcessState process, InstanceTable table, ProcessInstance one, in InstanceEvent item)
+    {
+        if (limits.CountsByArrival) Monitor(process, table, one).Apply(item);
+        else new InstanceRevision(process, table, one, Raised).Apply(item, LagOf(item.Time, item.Arrived));
+    }
+
+    /// <summary>Moves the replayed cases of an earlier feature level to the others. Those take precedence.</summary>
+    private void MergeTables(ProcessState process)
+    {
+        foreach (var (table, one) in process.Tables.Skip(1).SelectMany(table => table.Instances.ToList(), (table, one) => (table, one)))
+        {
+            table.Remove(one);
+            if (process.Live.ByKey.Find(one.Key, one.Hash) is not null)
+            {
+                Monitor(process, table, one).WithdrawAll(one.Last);
+                if (one.IsRunning) process.Evicted++;
+                continue;
+            }
+
+            process.Mark(one, InstanceMarks.Replayed);
+            one.Lag = LagOf(one.Last, Raised.Now);
+            one.Due += one.Lag;
+            process.Live.Add(one);
+        }
+
+        process.Tables.RemoveRange(1, process.Tables.Count - 1);
+    }
+
     private ProcessState Add(Rule rule)
     {
         Processes.Add(new(rule.Definition, rule.KeyNames) { Versions = { new(rule.Model!, rule.Definition.Version) } });
@@ -196,12 +242,12 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         Processes.Remove(process);
     }
 
-    private void Hold(ProcessState process, ProcessInstance one, in InstanceEvent item)
+    private void Hold(ProcessState process, ProcessInstance one, in InstanceEvent item, int most)
     {
         if (one.Held is null) process.Live.Hold(one, item.Arrived + one.Model.Grace);
         var held = one.Held ??= _spareLists.TryPop(out var spare) ? spare : new(1);
-        if (held.Count == ProcessInstance.HeldMax) Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
-        GraceOrder.Insert(held, item);
+        if (held.Count >= most) Apply(process, process.Live, one, GraceOrder.TakeNext(one, held));
+        GraceOrder.Insert(held, item, reach: limits.CountsByArrival ? long.MaxValue : one.Model.Grace);
     }
 
     private void Release(ProcessState process, long now)
@@ -221,10 +267,10 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     {
         var (before, held) = (one.Bytes, one.Held!);
         while (held.Count > 0 && held[0].Arrived + one.Model.Grace <= now)
-            Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
+            Apply(process, process.Live, one, GraceOrder.TakeNext(one, held));
         if (held.Count > 0) process.Live.Hold(one, held[0].Arrived + one.Model.Grace);
         else one.Held = null;
-        if (held.Count == 0 && _spareLists.Count < SpareListsMax) _spareLists.Push(held);
+        if (held is { Count: 0, Capacity: <= ProcessInstance.HeldMax } && _spareLists.Count < SpareListsMax) _spareLists.Push(held);
         _bytes += one.Bytes - before;
     }
 
@@ -234,7 +280,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         {
             var monitor = Monitor(process, table, one);
             _bytes -= one.Bytes;
-            if (one.Held is null && !monitor.PassTime(now))
+            if (one.Held is null && !monitor.PassTime(now - one.Lag) && (limits.CountsByArrival || monitor.Due < now))
             {
                 table.Remove(one);
                 continue;
@@ -253,11 +299,11 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         {
             _bytes -= one.Bytes;
             var monitor = Monitor(process, table, one);
-            while (one.Held is [_, ..] held) monitor.Apply(GraceOrder.TakeNext(one, held));
+            while (one.Held is [_, ..] held) Apply(process, table, one, GraceOrder.TakeNext(one, held));
             monitor.WithdrawAll(one.Last);
             table.Remove(one);
             if (InstanceEviction.IsActive(one)) Evicted++;
-            if (!one.Is(InstanceMarks.Finished)) process.Evicted++;
+            if (one.IsRunning) process.Evicted++;
         }
 
         foreach (var table in Processes.SelectMany(process => process.Tables)) table.Compact();

@@ -22,12 +22,14 @@ internal readonly record struct EventLink(InstanceOrigin Origin, ulong Place)
     public EventId Id => new(Origin.Stream.Edge, Origin.Stream.Incarnation, Place >> 16, (ushort)Place);
 
     public static EventLink To(InstanceOrigin origin, ulong seq, int index) => new(origin, (seq << 16) | (ushort)index);
+
+    public static (ulong Seq, ushort Index) Split(ulong place) => (place >> 16, (ushort)place);
 }
 
 /// <summary>An event of a case.</summary>
 /// <param name="Link">Its identity.</param>
 /// <param name="Time">Its event time.</param>
-/// <param name="Arrived">The agreed time when it was correlated.</param>
+/// <param name="Arrived">The agreed time when it was correlated, or until which it waits because it is late.</param>
 /// <param name="Value">See <see cref="ActivityOfEvent"/>.</param>
 /// <param name="Count">How many events it represents.</param>
 internal readonly record struct InstanceEvent(EventLink Link, long Time, long Arrived, long Value, uint Count)
@@ -36,6 +38,9 @@ internal readonly record struct InstanceEvent(EventLink Link, long Time, long Ar
     public int Activity => (byte)Value;
 
     public long Person => Value & ~0xFFL;
+
+    /// <summary>Gets whether it is from an import. It is false below feature level 5, where the table tells.</summary>
+    public bool IsReplayed { get; init; }
 }
 
 /// <summary>A prediction that has neither come true nor been withdrawn, with the count of its case at the time.</summary>
@@ -52,6 +57,10 @@ internal enum InstanceMarks : byte
 
     /// <summary>A rule change made its position unreliable, so it reports no deviations.</summary>
     Uncertain = 8,
+    Expired = 16,
+
+    /// <summary>All its events are from imports.</summary>
+    Replayed = 32,
 }
 
 /// <summary>The state of one run through a process, which users know as its case.</summary>
@@ -115,11 +124,19 @@ internal sealed class ProcessInstance(byte[] key, long number, ProcessVersion ve
     /// <summary>Gets or sets the agreed time at which to look at <see cref="Held"/> again.</summary>
     public long Release { get; set; }
 
-    /// <summary>Gets or sets an event time that is not after its next timer. Most events postpone the timer and leave this alone.</summary>
+    /// <summary>Gets or sets how much later its timers fire, because its newest event was late. It is 0 below feature level 5.</summary>
+    public long Lag { get; set; }
+
+    /// <summary>Gets or sets what late events need; null below feature level 5, and for the rest of a case that has outgrown it.</summary>
+    public InstanceHistory? History { get; set; }
+
+    /// <summary>Gets or sets a time that is not after its next timer, with the lag. Most events leave this alone.</summary>
     public long Due { get; set; } = long.MaxValue;
 
     /// <summary>Gets the size that counts toward <see cref="CorrelationLimits.InstanceBytes"/>. Eviction depends on this formula.</summary>
-    public int Bytes => 448 + _arrayBytes + (Held is null ? 0 : 128);
+    public int Bytes => 448 + _arrayBytes + (Held is null ? 0 : 128 + (96 * Math.Max(0, Held.Count - HeldMax))) + (History?.Bytes ?? 0);
+
+    public bool IsRunning => !Is(InstanceMarks.Finished | InstanceMarks.Expired);
 
     public bool Is(InstanceMarks mark) => (Marks & mark) != 0;
 

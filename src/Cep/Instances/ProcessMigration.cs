@@ -4,10 +4,11 @@ namespace Massif.Cep;
 internal static class ProcessMigration
 {
     /// <summary>Makes a version the current one. No case may hold events, because the activities get other numbers.</summary>
-    public static void Apply(ProcessState process, ProcessVersion next, Queue<Alarm> raised)
+    public static void Apply(ProcessState process, ProcessVersion next, RaisedFindings raised)
     {
         var cases = process.Tables.SelectMany(table => table.Instances, (table, one) => (Table: table, Instance: one))
             .ToLookup(item => item.Instance.Version);
+        foreach (var (_, one) in cases.SelectMany(same => same)) one.History = null; // It has the old numbers.
         process.Versions.RemoveAll(version => !cases.Contains(version));
         if (process.Versions.Count == ProcessDefinition.VersionsMax)
         {
@@ -32,7 +33,7 @@ internal static class ProcessMigration
         process.Versions.Add(next);
     }
 
-    private static void Move(ProcessState process, InstanceTable table, ProcessInstance one, ProcessVersion next, Queue<Alarm> raised)
+    private static void Move(ProcessState process, InstanceTable table, ProcessInstance one, ProcessVersion next, RaisedFindings raised)
     {
         var monitor = new InstanceMonitor(process, table, one, raised);
         monitor.WithdrawAll(one.Last);

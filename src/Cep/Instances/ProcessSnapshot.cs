@@ -6,13 +6,14 @@ namespace Massif.Cep;
 /// <summary>The processes in a snapshot. It includes their models, so that it can be read with any rules.</summary>
 internal static class ProcessSnapshot
 {
-    public static void Write(IBufferWriter<byte> destination, List<ProcessState> processes)
+    public static void Write(IBufferWriter<byte> destination, List<ProcessState> processes, bool isByTime)
     {
-        var cases = new InstanceForm();
+        var cases = new InstanceForm(isByTime);
         destination.WriteInt32(processes.Count);
         foreach (var process in processes)
         {
             WriteHeader(destination, process);
+            if (isByTime) destination.WriteInt64(process.Retracted);
             destination.WriteInt32(process.Versions.Count);
             foreach (var version in process.Versions)
             {
@@ -30,12 +31,13 @@ internal static class ProcessSnapshot
         }
     }
 
-    public static void Read(ref BinaryFormReader reader, IEnumerable<Rule> rules, List<ProcessState> processes)
+    public static void Read(ref BinaryFormReader reader, IEnumerable<Rule> rules, List<ProcessState> processes, bool isByTime)
     {
-        var (cases, built) = (new InstanceForm(), rules.Select(rule => rule.Model).OfType<ProcessModel>().ToList());
+        var (cases, built) = (new InstanceForm(isByTime), rules.Select(rule => rule.Model).OfType<ProcessModel>().ToList());
         for (var left = reader.ReadCount(itemBytes: 64); left > 0; left--)
         {
             var process = ReadHeader(ref reader);
+            if (isByTime) process.Retracted = reader.ReadInt64();
             for (var versions = reader.ReadCount(itemBytes: 8); versions > 0; versions--)
                 process.Versions.Add(new(ModelOf(reader.ReadBytes().ToArray(), built), reader.ReadInt32()));
             if (process.Versions.Count == 0) throw new FormatException("The snapshot has a process without a model.");

@@ -16,12 +16,15 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
 
     public ProcessVersion Current => Versions[^1];
 
-    /// <summary>Gets the table of live cases, followed by one for each edge that has replayed events.</summary>
+    /// <summary>Gets the table of cases. Below feature level 5, one follows for each edge that has replayed events.</summary>
     public List<InstanceTable> Tables { get; } = [new("")];
 
     public InstanceTable Live => Tables[0];
 
+    /// <summary>Gets or sets how many cases began, including retracted ones. It only grows, so numbers and IDs can use it.</summary>
     public long Started { get; set; }
+
+    public long Retracted { get; set; }
 
     public long Finished { get; set; }
 
@@ -35,7 +38,7 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
 
     public long Evicted { get; set; }
 
-    public ProcessStatistics Statistics => new(Rule.Id, Started, Finished, Fitting, Deviated, Violated, Expired, Evicted);
+    public ProcessStatistics Statistics => new(Rule.Id, Started - Retracted, Finished, Fitting, Deviated, Violated, Expired, Evicted);
 
     /// <summary>Returns the table for the replayed events of an edge, or the live one for an empty name.</summary>
     public InstanceTable TableOf(string edge)
@@ -50,16 +53,24 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
     public void Mark(ProcessInstance one, InstanceMarks mark, bool isSet = true)
     {
         if (one.Is(mark) == isSet) return;
-        Count(one, -1);
+        Count(one.Marks, -1);
         one.Marks ^= mark;
-        Count(one, 1);
+        Count(one.Marks, 1);
     }
 
-    private void Count(ProcessInstance one, int amount)
+    /// <summary>Removes a case from the statistics, because its events are followed again.</summary>
+    public void Retract(InstanceMarks marks)
     {
-        if (one.Is(InstanceMarks.Finished)) Finished += amount;
-        if (one.Is(InstanceMarks.Finished) && !one.Is(InstanceMarks.Deviated)) Fitting += amount;
-        if (one.Is(InstanceMarks.Deviated)) Deviated += amount;
-        if (one.Is(InstanceMarks.Violated)) Violated += amount;
+        Retracted++;
+        Count(marks, -1);
+    }
+
+    private void Count(InstanceMarks marks, int amount)
+    {
+        if ((marks & InstanceMarks.Finished) != 0) Finished += amount;
+        else if ((marks & InstanceMarks.Expired) != 0) Expired += amount;
+        if ((marks & (InstanceMarks.Finished | InstanceMarks.Deviated)) == InstanceMarks.Finished) Fitting += amount;
+        if ((marks & InstanceMarks.Deviated) != 0) Deviated += amount;
+        if ((marks & InstanceMarks.Violated) != 0) Violated += amount;
     }
 }

@@ -185,7 +185,7 @@ public sealed class BatchMatches
 
         var rest = Sightings.Bytes;
         while (Sightings.TryTake(ref rest, out var seen, out _))
-            if (seen.Time is < EventTime.Min or > EventTime.Max) return false;
+            if (seen.Time is < EventTime.Min or > EventTime.Max || seen.Arrival is < EventTime.Min or > EventTime.Max) return false;
         return rest.IsEmpty;
     }
 }

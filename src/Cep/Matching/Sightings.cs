@@ -22,7 +22,7 @@ internal enum LinkSource : byte
 
 /// <summary>An event that shows a link. In the binary form, the name and the detail follow it.</summary>
 /// <param name="Address">The address.</param>
-/// <param name="Time">The event time.</param>
+/// <param name="Time">When the link held.</param>
 /// <param name="Sender">The last bits of the address that sent the event.</param>
 /// <param name="Channel">The index of its channel; -1 for an unknown one.</param>
 /// <param name="Source">The kind of event.</param>
@@ -31,7 +31,11 @@ internal enum LinkSource : byte
 /// <param name="DetailLength">The length of a lease's hardware address, or of the account of a login.</param>
 [StructLayout(LayoutKind.Sequential, Pack = 1)]
 internal readonly record struct Sighting(
-    IpAddress Address, long Time, uint Sender, short Channel, LinkSource Source, bool IsReplayed, byte NameLength, byte DetailLength);
+    IpAddress Address, long Time, uint Sender, short Channel, LinkSource Source, bool IsReplayed, byte NameLength, byte DetailLength)
+{
+    /// <summary>Gets the time on the arrival clock, which counts below feature level 5.</summary>
+    public long Arrival { get; init; }
+}
 
 /// <summary>Collects the sightings of one batch without allocating. A pure function of the batch, like the matches of rules.</summary>
 internal sealed class Sightings
@@ -111,7 +115,11 @@ internal sealed class Sightings
         if (source == LinkSource.None || (source == LinkSource.Listed && !isSample && !mayList)) return;
         var hasPeer = IpAddress.TryRead(view.Stored(EventField.PeerAddress), out var peer);
         _ = IpAddress.TryRead(view.Stored(EventField.SourceAddress), out var from);
-        var seen = new Sighting(from, EventTime.ArrivalOf(view), (uint)peer.Value, channel, source, (view.Flags & EventFlags.Replayed) != 0, 0, 0);
+        var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
+        var seen = new Sighting(from, EventTime.Of(view), (uint)peer.Value, channel, source, isReplayed, 0, 0)
+        {
+            Arrival = EventTime.ArrivalOf(view),
+        };
         var host = view.Stored(EventField.Host);
         switch (source)
         {
@@ -137,7 +145,9 @@ internal sealed class Sightings
                 break;
         }
 
-        if (isSample && hasPeer && !seen.IsReplayed) Add(seen with { Address = peer, Source = LinkSource.Sender }, host, []);
+        // A host has the address from which it sends now, whenever the event happened.
+        if (isSample && hasPeer && !isReplayed)
+            Add(seen with { Address = peer, Time = seen.Arrival, Source = LinkSource.Sender }, host, []);
         if (!mayList) return;
         var listed = Label(view, "host.ip"u8);
         if (IpAddress.TryParse(listed, out var address)) Add(seen with { Address = address, Source = LinkSource.Host }, host, []);

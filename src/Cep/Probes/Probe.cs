@@ -64,4 +64,5 @@ public sealed record ProbeTimeout(long Nanoseconds, int? Next);
 /// <param name="Probe">The probe.</param>
 /// <param name="First">The event with which the key left the first state; the last one if it never did.</param>
 /// <param name="Last">The event that is not allowed, or the one after which an expected event did not come.</param>
-public readonly record struct ProbeAlert(Probe Probe, EncodedEvent First, EncodedEvent Last);
+/// <param name="Time">When that event happened or the time-out ended, in nanoseconds since 1970 UTC.</param>
+public readonly record struct ProbeAlert(Probe Probe, EncodedEvent First, EncodedEvent Last, long Time);

@@ -36,6 +36,15 @@ internal sealed class ProbeKey
     /// <summary>Gets or sets the event with which it entered the present one, if its time-out is an alert.</summary>
     public EncodedEvent? Last { get; set; }
 
+    /// <summary>Gets or sets whether it is the second of two with the same key, for events of another time.</summary>
+    public bool IsSecond { get; set; }
+
+    /// <summary>Gets or sets when its newest event happened, in nanoseconds since 1970 UTC.</summary>
+    public long Happened { get; set; }
+
+    /// <summary>Gets or sets when that event arrived. The key's other times are on this clock, and move with each newer event.</summary>
+    public long Arrived { get; set; }
+
     /// <summary>Gets or sets until when it raises no alert.</summary>
     public long QuietUntil { get; set; } = long.MinValue;
 

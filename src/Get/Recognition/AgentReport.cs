@@ -80,7 +80,7 @@ public static class AgentReport
             values.Add(value);
         }
 
-        return Of(machine, alert.TimeObserved, FacilitySecurity, alert.Severity, values) with { IsCut = isCut };
+        return Of(machine, alert.EventTime, FacilitySecurity, alert.Severity, values) with { IsCut = isCut };
     }
 
     /// <summary>Fills the draft from a report; false if the message is none, or of a kind that is not known.</summary>

@@ -44,15 +44,16 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {
         if (!_key.TryGet(view, out var values)) return StepResult.Passed;
+        var time = (view.Flags & EventFlags.Replayed) == 0 ? view.EventTime : view.WindowTime;
         if (_windows.TryGet(values, out var window))
         {
-            // Replayed events come faster than their times say, so these are compared too.
-            var isLater = Int128.Abs((Int128)view.WindowTime - window.Value.Opened) >= 1_000_000_000 * seconds;
+            // The events of a backlog come faster than their times say, so these are compared too.
+            var isLater = Int128.Abs((Int128)time - window.Value.Opened) >= 1_000_000_000 * seconds;
             if (arrival.Now < window.End && !isLater) return Merge(window, draft, view, arrival);
             Close(window);
         }
 
-        _windows.Open(values, arrival.Now, new(view.WindowTime));
+        _windows.Open(values, arrival.Now, new(time));
         return StepResult.Passed;
     }
 
@@ -81,8 +82,8 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
         }
 
         repeats.Count += view.Count;
-        repeats.Start = Math.Min(repeats.Start, view.TimeFirst ?? view.ArrivalTime);
-        repeats.End = Math.Max(repeats.End, view.TimeLast ?? view.ArrivalTime);
+        repeats.Start = Math.Min(repeats.Start, view.TimeFirst ?? view.EventTime);
+        repeats.End = Math.Max(repeats.End, view.TimeLast ?? view.EventTime);
         if (arrival.IsAwaited) _awaited.Add(window);
         var input = arrival.Input ?? AnyInput;
         if (window.End > _keptUntil.GetValueOrDefault(input)) _keptUntil[input] = window.End;

@@ -30,7 +30,8 @@ internal sealed class AlertEvent(string edge)
         draft.Reset(Encoding.UTF8.GetBytes($"massif {edge}: {probe.Title}"));
         (draft.TimeObserved, draft.Quality, draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
         draft.Flags |= last.Flags & (EventFlags.Replayed | EventFlags.FieldOverLimit);
-        if ((last.Flags & EventFlags.Replayed) != 0) FutureTime.CopyTime(last, draft);
+        draft.Time = alert.Time;
+        if (last.Flags.HasFlag(EventFlags.Replayed | EventFlags.Future)) FutureTime.CopyTime(last, draft);
         if (trusted.ClockStep) draft.Flags |= EventFlags.ClockStep;
         (draft.Facility, draft.Severity) = (FacilitySecurity, probe.Severity);
         (draft.Category, draft.Action, draft.Dataset) = (EventCategory.IntrusionDetection, probe.Alert, Dataset);
@@ -38,7 +39,7 @@ internal sealed class AlertEvent(string edge)
         draft.SetText(EventField.Message, Encoding.UTF8.GetBytes(probe.Title));
         foreach (var field in Copied) Copy(field, last, draft);
         draft.SetText(EventField.RuleName, probe.Name.Utf8);
-        draft.SetSpan(first.ArrivalTime, last.ArrivalTime);
+        draft.SetSpan(Math.Min(first.EventTime, last.EventTime), Math.Max(first.EventTime, last.EventTime));
         draft.Channel = EventChannel.Encode(Encoding.UTF8.GetString(last.Channel));
         // Who may read the channel of the alert may not be allowed to read that of the first event.
         if (!ReferenceEquals(alert.First, alert.Last) && first.Channel.SequenceEqual(last.Channel))

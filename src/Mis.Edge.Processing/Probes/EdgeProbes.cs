@@ -13,9 +13,7 @@ namespace Massif.Mis.Edge.Processing.Probes;
 /// </remarks>
 public sealed class EdgeProbes
 {
-    private const long LiveBytesMax = 8 * 1024 * 1024;
-    private const long ReplayedBytesMax = 2 * 1024 * 1024;
-
+    private const long BytesMax = 10 * 1024 * 1024;
     private const int HeadersMax = 4_096;
 
     private readonly RunningProbe[] _probes;
@@ -54,7 +52,7 @@ public sealed class EdgeProbes
     }
 
     /// <summary>Gets the memory that the probes can use, in bytes.</summary>
-    public long MemoryBytes => _probes.Length * (LiveBytesMax + ReplayedBytesMax);
+    public long MemoryBytes => _probes.Length * BytesMax;
 
     /// <summary>Gets when <see cref="Advance"/> has something to do; null if there is nothing.</summary>
     public Instant? NextDeadline
@@ -63,7 +61,7 @@ public sealed class EdgeProbes
         {
             Instant? next = null;
             foreach (var probe in _probes)
-                if (probe.Live.NextDeadline is { } deadline) next = Instant.Earlier(next, new Instant(deadline));
+                if (probe.Table.NextDeadline is { } deadline) next = Instant.Earlier(next, new Instant(deadline));
             return next;
         }
     }
@@ -82,22 +80,19 @@ public sealed class EdgeProbes
         if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, view);
         if (probes.Length == 0) return;
         (_seen, _isChanged) = (one, false);
-        var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
         foreach (var (probe, events) in probes)
         {
             if (events.NumberOf(view) is not { } number) continue;
-            // Replayed events come faster than their times say. So their time-outs are found with the next event of the key.
-            if (isReplayed) probe.Replayed.Take(number, view, view.WindowTime, _show);
-            else probe.Live.Take(number, view, now.Nanoseconds, _show);
+            probe.Table.Take(number, view, now.Nanoseconds, _show);
             probe.UpdateCounters();
-            _mayHaveAlerts |= probe.Live.HasAlerts || probe.Replayed.HasAlerts;
+            _mayHaveAlerts |= probe.Table.HasAlerts;
         }
     }
 
     /// <summary>Ends the states whose time has passed.</summary>
     public void Advance(Instant now)
     {
-        foreach (var probe in _probes) probe.Live.Advance(now.Nanoseconds);
+        foreach (var probe in _probes) probe.Table.Advance(now.Nanoseconds);
         _mayHaveAlerts = true;
     }
 
@@ -172,14 +167,12 @@ public sealed class EdgeProbes
 
         public PossibleEvents Events { get; } = new(probe);
 
-        public ProbeTable Live { get; } = new(probe, LiveBytesMax / parts);
-
-        public ProbeTable Replayed { get; } = new(probe, ReplayedBytesMax / parts);
+        public ProbeTable Table { get; } = new(probe, BytesMax / parts);
 
         /// <summary>Adds what is new, because the tenants of an edge share the counters.</summary>
         public void UpdateCounters()
         {
-            var totals = (Suppressed: Live.Suppressed + Replayed.Suppressed, Forgotten: Live.Forgotten + Replayed.Forgotten);
+            var totals = (Table.Suppressed, Table.Forgotten);
             if (totals == _counted) return;
             _suppressed.Add(totals.Suppressed - _counted.Suppressed);
             _forgotten.Add(totals.Forgotten - _counted.Forgotten);
@@ -189,7 +182,7 @@ public sealed class EdgeProbes
         public bool TryRead(out ProbeAlert alert)
         {
             UpdateCounters();
-            if (!Live.TryRead(out alert) && !Replayed.TryRead(out alert)) return false;
+            if (!Table.TryRead(out alert)) return false;
             _alerts.Add();
             return true;
         }

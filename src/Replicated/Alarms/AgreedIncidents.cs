@@ -20,14 +20,14 @@ public sealed class AgreedIncidents : IOrderedApplication
     private readonly List<(AlarmId Alarm, ImmutableArray<EntityLink> Links)> _stale = [];
     private bool _isGrouping;
     private (Inventory Of, DeclaredLinks Links)? _declared;
-    private long _time, _reviewed;
+    private long _reviewed;
 
-    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Counters counters, long maxBytes = IncidentGrouper.MemoryBytes)
+    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Counters counters, long maxBytes, bool isByTime)
     {
         (_store, _inventory) = (store, inventory);
-        _grouper = new(Declared, maxBytes)
+        _grouper = new(Declared, maxBytes, isByTime)
         {
-            Changed = change => Changed?.Invoke(change with { Time = _time }),
+            Changed = Tell,
             Linked = (alarm, links) => _stale.Add((alarm, links)),
             Dropped = (reason, count) => counters.Of($"massif_incident_links_dropped_total{{reason=\"{reason}\"}}").Add(count),
         };
@@ -81,24 +81,25 @@ public sealed class AgreedIncidents : IOrderedApplication
     {
         if (_reviewed != _inventory().Revision) _grouper.BeginReview();
         if (!IsReviewing) return;
-        (_reviewed, _time, _isGrouping) = (_inventory().Revision, time, true);
+        (_reviewed, _grouper.Now, _isGrouping) = (_inventory().Revision, time, true);
         _grouper.Review();
         Relist();
     }
 
     internal void Learn(BatchMatches matches, string edge, ImmutableArray<string> channels, long time, long latest)
     {
-        (_time, _isGrouping) = (time, true);
+        (_grouper.Now, _isGrouping) = (time, true);
         _grouper.Learn(matches, edge, channels, latest);
         Relist();
     }
 
     /// <summary>Returns a revision of a stored alarm with its incident; null if the alarm has none.</summary>
-    internal Alarm? Continue(Alarm alarm)
+    internal Alarm? Continue(Alarm alarm, long time)
     {
-        if (_store.LatestOf(alarm.Id) is not { Incident: { } incident } known) return null;
-        _grouper.Extend(alarm);
-        return alarm.In(incident, known.Related, known.Links);
+        (_grouper.Now, _isGrouping) = (time, true);
+        _grouper.Revise(alarm);
+        Relist();
+        return _store.LatestOf(alarm.Id) is { Incident: { } incident } known ? alarm.In(incident, known.Related, known.Links) : null;
     }
 
     /// <inheritdoc cref="IncidentGrouper.ForgetEntities"/>
@@ -111,7 +112,7 @@ public sealed class AgreedIncidents : IOrderedApplication
 
     internal void Widen(AlarmId alarm, RaisingEvent next, long time)
     {
-        (_time, _isGrouping) = (time, true);
+        (_grouper.Now, _isGrouping) = (time, true);
         _grouper.Widen(alarm, next);
         Relist();
     }
@@ -119,11 +120,13 @@ public sealed class AgreedIncidents : IOrderedApplication
     /// <summary>Returns a new alarm with its incident. The caller must store it.</summary>
     internal Alarm Place(Alarm alarm, RaisingEvent raising, long time)
     {
-        (_time, _isGrouping) = (time, true);
+        (_grouper.Now, _isGrouping) = (time, true);
         alarm = _grouper.Place(alarm, raising);
         Relist();
         return alarm;
     }
+
+    private void Tell(IncidentChange change) => Changed?.Invoke(change with { Time = _grouper.Now });
 
     private void Relist()
     {

@@ -62,7 +62,8 @@ public sealed class ProcessPropertyTests
     {
         for (var run = 0; run < Tier.Cases(20); run++)
         {
-            var (rule, limits) = (DrawTimed(), new CorrelationLimits { InstanceBytes = _random.Next(3_000, 12_000) });
+            var (rule, limits) = (DrawTimed(), new CorrelationLimits { InstanceBytes = _random.Next(3_000, 20_000) });
+            limits = limits with { CountsByArrival = run % 2 == 1 };
             var (plain, restored) = (new ProcessRig(rule, limits), new ProcessRig(rule, limits));
             for (var step = 0; step < 200; step++)
             {
@@ -76,9 +77,54 @@ public sealed class ProcessPropertyTests
 
             Assert.Equal(plain.Use(), restored.Use());
             Assert.Equal(plain.Alarms.Select(alarm => alarm.ToBytes()), restored.Alarms.Select(alarm => alarm.ToBytes()));
-            Assert.All(plain.Alarms.GroupBy(alarm => alarm.Id), same =>
+            Assert.All(plain.Alarms.Where(alarm => !alarm.Timing.IsWithdrawn).GroupBy(alarm => alarm.Id), same =>
                 Assert.Equal(same.First().Process!.IsPrediction ? "12" : "1", string.Concat(same.Select(alarm => alarm.Revision))));
         }
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
+    public void Every_delivery_leaves_the_findings_of_the_live_log()
+    {
+        var findings = 0;
+        for (var run = 0; run < Tier.Cases(150); run++)
+        {
+            var (rule, time) = (DrawTimed(), 0);
+            var log = Enumerable.Range(0, 30)
+                .Select(_ => new Line(time += _random.Next(1, 6), Pick("abcd"), Pick("klm"), Pick("ef"), Pick("xy"))).ToList();
+            var expected = Deliver(rule, log, line => line.Time);
+            findings += expected.Count - 1;
+            Assert.Equal(expected, Deliver(rule, log, _ => 80_000));
+            Assert.Equal(expected, Deliver(rule, log, line => line.Edge == "e" ? 1_000 : 5_000));
+            Assert.Equal(expected, Deliver(rule, log, line => line.Edge == "e" ? line.Time : Math.Max(line.Time, 70)));
+            Assert.Equal(expected, Deliver(rule, log, line => 10_000 - (30 * line.Time)));
+            Assert.Equal(expected, Deliver(rule, log, line => line.Time + _random.Next(80_000)));
+        }
+
+        Assert.InRange(findings, 500, int.MaxValue);
+    }
+
+    /// <summary>Returns the findings that are not withdrawn in the end, and the statistics.</summary>
+    private static List<string> Deliver(RuleDefinition rule, List<Line> log, Func<Line, int> arrivalOf)
+    {
+        // The events of one edge within the grace period count in the order of their arrival, so those of a case are further apart.
+        var (rig, now) = (new ProcessRig(rule), 0);
+        var apart = log.Where(line => !log.Exists(one => (one.Key, one.Edge) == (line.Key, line.Edge) && line.Time - one.Time is 1 or 2));
+        foreach (var (line, arrival) in apart.Select(line => (Line: line, Arrival: arrivalOf(line))).OrderBy(one => one.Arrival))
+        {
+            rig.Wait(arrival - now);
+            now = arrival;
+            rig.Send(line.Activity, line.Key, line.Edge, one => one with { Seconds = line.Time, ArrivedAt = now, User = line.Person });
+        }
+
+        rig.Wait(200_000);
+        var holding = rig.Alarms.GroupBy(alarm => alarm.Id).Select(same => same.Last()).Where(alarm => !alarm.Process!.IsWithdrawn);
+        return
+        [
+            .. holding.Select(alarm => $"{alarm.Key[0].Value} {alarm.Process!.Word} {alarm.Process.Goal} at {alarm.Last / Second}")
+                .Order(StringComparer.Ordinal),
+            $"{rig.Engine.Processes[0]}",
+        ];
     }
 
     private Func<ProcessRig, string> DrawAction()
@@ -89,9 +135,10 @@ public sealed class ProcessPropertyTests
         if (kind < 6) return rig => rig.Wait(amount * amount);
         return rig => rig.Send(activity, key, edge, one => one with
         {
-            Seconds = one.Seconds - amount,
+            Seconds = one.Seconds - (kind == 24 ? 50 * amount : amount),
             User = person,
             ReplayedAt = kind < 10 ? one.Seconds : null,
+            ArrivedAt = kind > 20 ? one.Seconds : null,
             Channel = kind == 10 ? "hr" : one.Channel,
             Count = kind == 11 ? 3U : 1,
         });
@@ -125,4 +172,6 @@ public sealed class ProcessPropertyTests
     }
 
     private string Pick(string choices) => $"{choices[_random.Next(choices.Length)]}";
+
+    private sealed record Line(int Time, string Activity, string Key, string Edge, string Person);
 }

@@ -8,6 +8,7 @@ internal sealed class ProcessRig(RuleDefinition rule, CorrelationLimits? limits 
     public const long Second = 1_000_000_000;
 
     private static readonly ThreadLocal<BatchBuilder> Builder = new(() => new());
+    private CorrelationLimits? _limits = limits;
     private ulong _seq;
     private int _reported;
 
@@ -50,6 +51,10 @@ internal sealed class ProcessRig(RuleDefinition rule, CorrelationLimits? limits 
         return News();
     }
 
+    /// <summary>Sends an event that happened at an earlier second.</summary>
+    public string SendLate(string activity, long time, string key = "case", string edge = "one") =>
+        Send(activity, key, edge, one => one with { Seconds = time, ArrivedAt = one.Seconds });
+
     /// <summary>Lets time pass, and wakes the engine only at its deadlines, as an idle core does.</summary>
     public string Wait(int seconds)
     {
@@ -72,10 +77,16 @@ internal sealed class ProcessRig(RuleDefinition rule, CorrelationLimits? limits 
         return News();
     }
 
+    public void Upgrade()
+    {
+        _limits = null;
+        Use([.. Engine.Rules.Rules.Select(one => one.Definition)]);
+    }
+
     public void Restore(RuleSet rules)
     {
         var snapshot = TestBatches.SnapshotOf(Engine);
-        Engine = new(rules, limits) { LatestTime = Engine.LatestTime, Channels = Engine.Channels };
+        Engine = new(rules, _limits) { LatestTime = Engine.LatestTime, Channels = Engine.Channels };
         Engine.Restore(snapshot);
     }
 

@@ -54,9 +54,9 @@ public sealed class ProcessTests
     }
 
     [Fact]
-    public void Replayed_cases_follow_the_lines_of_their_edge()
+    public void At_level_4_replayed_cases_follow_the_lines_of_their_edge()
     {
-        var rig = new ProcessRig(RuleOf(Timed));
+        var rig = new ProcessRig(RuleOf(Timed), TestBatches.Level4);
         string Replay(string activity, long time, string edge = "one") =>
             rig.Send(activity, edge: edge, change: one => one with { Seconds = time, ReplayedAt = 1_000 });
         Assert.Equal("", Replay("a", 10) + rig.Send("b") + rig.Wait(1_000) + Replay("b", 500, "two"));
@@ -71,6 +71,7 @@ public sealed class ProcessTests
         var rig = new ProcessRig(RuleOf(Choice with { Expires = TimeSpan.FromSeconds(60) }));
         Assert.Equal("possible g", rig.Send("a") + rig.Wait(65));
         Assert.Equal("withdrawn possible g", rig.Wait(1));
+        rig.Wait(86_400); // For late events.
         Assert.Equal((1, 0, null), (rig.Engine.Processes[0].Expired, rig.Engine.Processes[0].Running, rig.Engine.Deadline));
     }
 
@@ -114,7 +115,7 @@ public sealed class ProcessTests
         Assert.Equal(0, rig.Engine.ForgottenKeys);
         for (var i = 0; i < 100; i++) rig.Send("a", $"flood{i}");
         var counts = rig.Engine.Processes[0];
-        Assert.InRange(counts.Running, 13, 20);
+        Assert.InRange(counts.Running, 8, 12);
         Assert.Equal(counts.Evicted, rig.Engine.ForgottenKeys);
         Assert.Equal(100 + counts.Evicted, rig.Alarms.Count(alarm => alarm.Process!.IsWithdrawn));
         Assert.Equal("true possible g, violated g", rig.Send("x", "quiet"));
@@ -124,7 +125,7 @@ public sealed class ProcessTests
     public void The_state_of_a_case_is_bounded()
     {
         var rig = new ProcessRig(RuleOf(Net("a:0>0 b:0>0", new ProcessGoal("g", ProcessGoalKind.DifferentPerson, "a", "b"))));
-        rig.Send("a");
+        rig.Send(new('a', 40));
         var before = TestBatches.SnapshotOf(rig.Engine).Length;
         for (var i = 0; i < 200; i++) rig.Send("a", change: one => one with { User = $"user{i}" });
         Assert.InRange(TestBatches.SnapshotOf(rig.Engine).Length - before, 0, 120);

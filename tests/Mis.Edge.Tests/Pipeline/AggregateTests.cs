@@ -21,7 +21,8 @@ public sealed class AggregateTests
         Assert.NotNull(pipeline.Take(Failed("root")));
         Assert.NotNull(pipeline.Take(Failed("alice")));
         Assert.Equal(new Instant(10_000_000_000), pipeline.NextRelease);
-        for (pipeline.Seconds = 1; pipeline.Seconds < 5; pipeline.Seconds++) Assert.Null(pipeline.Take(Failed("root")));
+        for (pipeline.Seconds = 1; pipeline.Seconds < 5; pipeline.Seconds++)
+            Assert.Null(pipeline.Take(Failed("root", $"14 22:13:2{(int)pipeline.Seconds}")));
         pipeline.Seconds = 9.9;
         Assert.Empty(pipeline.Released());
         pipeline.Seconds = 10;
@@ -134,6 +135,18 @@ public sealed class AggregateTests
     }
 
     [Fact]
+    public void A_backlog_is_merged_by_its_own_times()
+    {
+        var pipeline = new TestPipeline(ByUser);
+        foreach (var day in new[] { 10, 11, 12 }) Assert.NotNull(pipeline.Take(Failed("root", $"{day} 08:00:00")));
+        foreach (var second in new[] { 3, 5 }) Assert.Null(pipeline.Take(Failed("root", $"12 08:00:0{second}")));
+        pipeline.Seconds = 10;
+        var merged = Assert.Single(pipeline.Released());
+        Assert.Equal("2023-11-12T08:00:03.000000000Z", merged.GetProperty("@timestamp").GetString());
+        Assert.Equal("2023-11-12T08:00:05.000000000Z", merged.GetProperty("event.end").GetString());
+    }
+
+    [Fact]
     public void A_live_event_is_not_merged_into_replayed_ones()
     {
         var pipeline = new TestPipeline(ByUser);
@@ -142,8 +155,8 @@ public sealed class AggregateTests
         Assert.NotNull(pipeline.Take(Failed("root")));
     }
 
-    private static string Failed(string user) =>
-        $"<38>Nov 14 22:13:20 web-1 sshd[7]: Failed password for {user} from 192.0.2.7 port 5 ssh2";
+    private static string Failed(string user, string time = "14 22:13:20") =>
+        $"<38>Nov {time} web-1 sshd[7]: Failed password for {user} from 192.0.2.7 port 5 ssh2";
 
     private static long CountOf(JsonElement one) => one.GetProperty("massif.count").GetInt64();
 }

@@ -122,13 +122,13 @@ public sealed class ProbeHostTests : IDisposable
     public void A_replayed_log_has_the_times_of_its_lines()
     {
         var host = Open("probes: [service-stopped]");
-        Datagram(host, "systemd[1]: Stopped auditd.service - Security Auditing Service.", input: 1);
-        Pass(host, 400_000);
+        Datagram(host, "systemd[1]: Stopped auditd.service - Security Auditing Service.", input: 1, time: "Nov 14 20:13:20");
+        Pass(host, 200_000);
         Assert.DoesNotContain(Events(host), IsAlert);
-        Datagram(host, "systemd[1]: Started auditd.service - Security Auditing Service.", input: 1, time: "Nov 14 22:23:20");
+        Datagram(host, "systemd[1]: Started auditd.service - Security Auditing Service.", input: 1, time: "Nov 14 20:23:20");
         Pass(host, 5);
         var alert = Assert.Single(Events(host), IsAlert);
-        Assert.Equal("2023-11-14T22:13:20.000000000Z", alert.GetProperty("@timestamp").GetString());
+        Assert.Equal("2023-11-14T20:18:20.000000000Z", alert.GetProperty("@timestamp").GetString());
         Assert.Contains("replayed", alert.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()));
     }
 

@@ -12,6 +12,9 @@ namespace Massif.Mis.Edge.Tests.Probes;
 public sealed class ProbeTableTests
 {
     private const long Second = 1_000_000_000;
+    private const int Day = 86_400, Now = 100 * Day;
+    private const string Burst =
+        "shut: {allow: {badge: {times: 3, next: open}, opened: shut}, after: {seconds: 600, next: shut}}\n  open: {allow: {badge: open}}";
 
     private readonly EventDraft _draft = new();
     private readonly EncodedEvent _seen = new();
@@ -72,6 +75,73 @@ public sealed class ProbeTableTests
         Take(table, "badge", 17);
         Take(table, "opened", 18);
         Assert.Equal(["badge 10", "opened 18"], AllLines(table));
+    }
+
+    [Theory]
+    [InlineData(Day, 0)]
+    [InlineData(-Day, 0)]
+    [InlineData(1, 1)]
+    [InlineData(-1, 1)]
+    public void A_backlog_is_a_burst_only_by_its_own_times(int step, int alerts)
+    {
+        var table = Open(Burst);
+        for (var i = 0; i < 12; i++) Take(table, "badge", (50 * Day) + (i * step), arrival: Now);
+        Take(table, "opened", (50 * Day) + (12 * step), arrival: Now);
+        Assert.Equal(alerts, Alerts(table).Count);
+    }
+
+    [Fact]
+    public void A_backlog_and_live_events_of_one_key_do_not_disturb_each_other()
+    {
+        var table = Open(Burst);
+        foreach (var (i, what) in new[] { "badge", "badge", "badge", "opened" }.Index())
+        {
+            Take(table, what, Now + i);
+            Take(table, what, Day + i, arrival: Now + i);
+        }
+
+        Assert.Equal([$"opened {Now + 3}", $"opened {Day + 3}"], Alerts(table));
+    }
+
+    [Fact]
+    public void Every_delivery_in_order_raises_the_alerts_of_the_live_log()
+    {
+        const string States = "shut: {allow: {badge: {times: 2, next: ajar}, opened: shut}, after: {seconds: 40, next: shut}}\n"
+            + "  ajar: {allow: {badge: ajar}, after: {seconds: 20, next: open}}\n"
+            + "  open: {allow: {badge: open, opened: shut}, after: {seconds: 30}}";
+        var (random, time) = (new Random(1), 0);
+        var log = Enumerable.Range(0, 600)
+            .Select(_ => (Time: time += random.Next(1, 25), What: random.Next(4) == 0 ? "opened" : "badge", Host: random.Next(2))).ToList();
+        var expected = Deliver((second, _) => second);
+        Assert.InRange(expected.Count, 30, 600);
+        Assert.Equal(expected, Deliver((_, _) => Now));
+        Assert.Equal(expected, Deliver((_, host) => Now + (host * Day)));
+        Assert.Equal(expected, Deliver((second, host) => second + (host * 3_600)));
+        Assert.Equal(expected, Deliver((second, _) => Math.Max(second, 5_000 + (second / 10))));
+
+        List<long> Deliver(Func<int, int, int> arrivalOf)
+        {
+            var (table, times) = (Open(States), new List<long>());
+            foreach (var (second, what, host) in log.OrderBy(line => arrivalOf(line.Time, line.Host)))
+            {
+                table.Advance(arrivalOf(second, host) * Second);
+                Take(table, what, second, $"h{host}", arrivalOf(second, host));
+            }
+
+            table.Advance(2L * Now * Second);
+            while (table.TryRead(out var alert)) times.Add(alert.Time);
+            return [.. times.Order()];
+        }
+    }
+
+    [Fact]
+    public void Time_outs_that_form_a_cycle_survive_a_gap_of_years()
+    {
+        var table = Open("shut: {allow: {badge: open}}\n  open: {allow: {}, after: {seconds: 1, next: ajar}}\n"
+            + "  ajar: {allow: {}, after: {seconds: 1, next: open}}");
+        Take(table, "badge", 0, arrival: int.MaxValue);
+        Take(table, "opened", int.MaxValue);
+        Assert.Single(Alerts(table));
     }
 
     [Fact]
@@ -174,11 +244,12 @@ public sealed class ProbeTableTests
 
     private static string MessageOf(EncodedEvent one) => Encoding.UTF8.GetString(one.View.Text(EventField.Message));
 
-    private void Take(ProbeTable table, string what, int second, string host = "gate")
+    private void Take(ProbeTable table, string what, int second, string host = "gate", int? arrival = null)
     {
         var line = Encoding.UTF8.GetBytes($"<13>Dec  1 10:00:00 {host} doord: {what} {second}");
         ParserSet.Standard.Translator.Translate(line, new ReceiveContext(), _draft);
+        (_draft.Time, _draft.TimeObserved) = (second * Second, (arrival ?? second) * Second);
         _seen.Set(_draft);
-        if (_events!.NumberOf(_seen.View) is { } number) table.Take(number, _seen.View, second * Second, () => _seen);
+        if (_events!.NumberOf(_seen.View) is { } number) table.Take(number, _seen.View, _draft.TimeObserved, () => _seen);
     }
 }

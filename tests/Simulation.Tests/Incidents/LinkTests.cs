@@ -103,17 +103,17 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public void Replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms()
+    public void At_level_4_replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms()
     {
-        _rig.Replays = true;
-        _rig.Send(At(3, Account("pc-1")), At(4, Scan(Web)), At(6, Account("pc-2")));
-        _rig.Send(At(5, Lease(Web, "pc-2")), At(2, Lease(Web, "pc-1")), At(2, Lease("10.0.1.13", "pc-3")));
-        Assert.Equal("AAB", _rig.Groups);
-        _rig.Replays = false;
-        _rig.Send(Account("pc-3"), Scan("10.0.1.13"));
-        _rig.Replays = true;
-        _rig.Send(Guess("10.0.1.13"));
-        Assert.Equal("AABCDD", _rig.Groups);
+        var rig = new IncidentRig(Lines.Rules, level: 4) { Replays = true };
+        rig.Send(At(3, Account("pc-1")), At(4, Scan(Web)), At(6, Account("pc-2")));
+        rig.Send(At(5, Lease(Web, "pc-2")), At(2, Lease(Web, "pc-1")), At(2, Lease("10.0.1.13", "pc-3")));
+        Assert.Equal("AAB", rig.Groups);
+        rig.Replays = false;
+        rig.Send(Account("pc-3"), Scan("10.0.1.13"));
+        rig.Replays = true;
+        rig.Send(Guess("10.0.1.13"));
+        Assert.Equal("AABCDD", rig.Groups);
 
         static string At(int hour, string line) => $"<38>2025-03-13T0{hour}:00:00Z {line}";
     }
