@@ -187,11 +187,8 @@ public sealed class Alarm
     /// <summary>Returns this revision as the first one, for those who were told of none before.</summary>
     public Alarm AsFirst() => new(this) { Revision = 1 };
 
-    /// <summary>Returns this revision with the effects of late delivery.</summary>
-    internal Alarm With(AlarmTiming timing) => timing == Timing ? this : new(this) { Timing = timing };
-
     /// <summary>Returns this revision as one of another alarm.</summary>
-    internal Alarm With(AlarmId id) => new(this) { Id = id };
+    internal Alarm WithId(AlarmId id) => new(this) { Id = id };
 
     /// <summary>Returns this revision as part of an incident.</summary>
     public Alarm In(AlarmId incident, ImmutableArray<AlarmKeyField> related, ImmutableArray<EntityLink> links) =>
@@ -215,6 +212,9 @@ public sealed class Alarm
         Related = [],
         Links = [],
     };
+
+    /// <summary>Returns this revision with another timing.</summary>
+    public Alarm WithTiming(AlarmTiming timing) => new(this) { Timing = timing };
 
     /// <summary>Returns this revision without links.</summary>
     public Alarm WithoutLinks() => new(this) { Links = [] };

@@ -92,7 +92,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(provider is null ? ReplicatedEvidence.Create(this) : ReplicatedEvidence.CreateOfTenant(this));
         Add(ReplicatedEvidence.CreateUnlisted(this));
         Add(ReplicatedAssets.Create(this, assets => Policy.CheckAssets(assets)));
-        Add(ReplicatedAlarms.CreateIncidents(this, change => feed.Add(change, domain.Tenant)));
+        Add(ReplicatedAlarms.CreateIncidents(this, () => Correlation.AgreedTime, change => feed.Add(change, domain.Tenant)));
         Add(ReplicatedPolicies.Create(this, authorizer));
         Add(ReplicatedRules.CreateParts(this));
         Add(ReplicatedDetection.Create(this, rules, feed, edge => provider?.Outages?.PhaseOf(edge.Value).IsDown == true));

@@ -41,7 +41,6 @@ internal static class ProcessWording
     /// <summary>Returns a sentence on what a finding means for the reader.</summary>
     public static string MeaningOf(ProcessFinding finding) => finding switch
     {
-        { IsWithdrawn: true, IsPrediction: false } => "Events that arrived late show that this did not happen.",
         { IsWithdrawn: true } => "The prediction was withdrawn: the case took another path, ended, or is no longer followed.",
         { CameTrue: true } => "The prediction came true. The violation has its own alarm.",
         { IsPrediction: true } => "This is a prediction. The goal has not been violated yet.",

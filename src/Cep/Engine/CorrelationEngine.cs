@@ -329,7 +329,7 @@ public sealed class CorrelationEngine
         while (State.Instances.Raised.Items.TryDequeue(out var next))
         {
             var found = next.Alarm;
-            if (found.Revision == 1 && !_limits.CountsByArrival) found = found.With(AlarmTiming.Of(found.Last, LatestTime));
+            if (found.Revision == 1 && !_limits.CountsByArrival) found = found.WithTiming(AlarmTiming.Of(found.Last, LatestTime));
             output.OnAlarm(found);
             if (found.Revision == 1) _alarms++;
             if (found.Process!.IsPrediction || !_rules.Counting.Contains(found.RuleId)) continue;

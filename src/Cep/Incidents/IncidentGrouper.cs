@@ -113,25 +113,17 @@ public sealed class IncidentGrouper
     {
         var step = Remember(alarm, raising, out var links);
         new IncidentJoiner(Book, _recent, Changed, Dropped).Join(step);
-        alarm = alarm.In(step.Incident!.Value, raising.Related, links);
-        if (alarm.Timing.IsWithdrawn) _recent.Remove(step);
-        return alarm;
+        return alarm.In(step.Incident!.Value, raising.Related, links);
     }
 
-    /// <summary>Notes a revision. An alarm that late events have changed is grouped again, and a withdrawn one joins no others.</summary>
+    /// <summary>Notes a revision. An alarm that late events have changed is grouped again.</summary>
     public void Revise(Alarm alarm)
     {
-        if (_recent.Find(alarm.Id) is not { } step) return;
+        if (_recent.Find(alarm.Id) is not { } step || alarm.Timing.IsWithdrawn) return;
         (step.Last, step.Revised) = (alarm.Last, Now);
-        if (alarm.Timing.IsWithdrawn)
-        {
-            _recent.Remove(step);
-        }
-        else if (_isByTime && alarm.Process is null && (alarm.First != step.Alarm.First || alarm.Timing.LateSeconds > 0))
-        {
-            _recent.Move(step, alarm.First, Math.Clamp(step.Alarm.Last, alarm.First, Math.Max(alarm.First, alarm.Last)));
-            new IncidentJoiner(Book, _recent, Changed, Dropped).Join(step);
-        }
+        if (!_isByTime || alarm.Process is not null || (alarm.First == step.Alarm.First && alarm.Timing.LateSeconds == 0)) return;
+        _recent.Move(step, alarm.First, Math.Max(alarm.First, Math.Min(step.Alarm.Last, alarm.Last)));
+        new IncidentJoiner(Book, _recent, Changed, Dropped).Join(step);
     }
 
     /// <summary>Returns whether the further events of an alarm matter. Those of an attempt only name more targets.</summary>

@@ -57,14 +57,15 @@ internal static class InstanceAlarms
     /// <summary>Returns the last revision of a finding that late events have refuted.</summary>
     public static Alarm Refute(ProcessState process, InstanceTable table, ProcessInstance one, in PastFinding past)
     {
-        var (rule, finding) = Describe(process, one, past.Found, past.Activity, cameTrue: false);
+        var isPrediction = past.Found.Kind >= ProcessFindingKind.Inevitable;
+        var (rule, finding) = Describe(process, one, past.Found, past.Activity, cameTrue: isPrediction ? false : null);
         var current = Make(process, table, one, past.Found, past.Time, cameTrue: false);
         return new(rule, process.KeyNames, one.Key)
         {
             Id = past.Found.Id,
-            Revision = finding.IsPrediction ? 3 : 2,
+            Revision = isPrediction ? 3 : 2,
             Process = finding,
-            Timing = new(LateSeconds: 0, AlarmWithdrawal.Refuted),
+            Timing = AlarmTiming.Of(past.Time, past.Raised) with { Withdrawal = AlarmWithdrawal.Refuted },
             Stream = current.Stream,
             Edges = current.Edges,
             Channels = current.Channels,
@@ -102,7 +103,7 @@ internal static class InstanceAlarms
 
     private static string Describe(ProcessFinding finding) => finding switch
     {
-        { IsWithdrawn: true, IsPrediction: true } => $"warning about \"{finding.Goal}\" withdrawn",
+        { IsWithdrawn: true } => $"warning about \"{finding.Goal}\" withdrawn",
         { CameTrue: true } => $"warning about \"{finding.Goal}\" came true",
         { Kind: ProcessFindingKind.Deviated } => $"unexpected step \"{finding.Activity}\"",
         { Kind: ProcessFindingKind.Violated } => $"\"{finding.Goal}\" violated",

@@ -74,7 +74,7 @@ internal readonly struct InstanceRevision(ProcessState process, InstanceTable ta
             var at = Array.FindIndex(history.Findings, past => past.Found.Id == alarm.Id);
             if (at < 0 || (history.Findings[at].Found.Goal, alarm.Process!.Kind) != (open.Goal, open.Kind)) continue;
             history.Findings[at] = history.Findings[at] with { Found = open };
-            raised.Items.Enqueue((alarm.With(open.Id), place));
+            raised.Items.Enqueue((alarm.WithId(open.Id), place));
             return true;
         }
 

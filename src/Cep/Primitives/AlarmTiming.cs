@@ -33,6 +33,12 @@ public readonly record struct AlarmTiming(long LateSeconds, AlarmWithdrawal With
     /// <summary>Gets whether the alarm is withdrawn.</summary>
     public bool IsWithdrawn => Withdrawal != AlarmWithdrawal.None;
 
+    /// <summary>Gets whether the withdrawal closes the alarm. One that was raised on time stays open if it is refuted.</summary>
+    public bool IsVoid => Withdrawal == AlarmWithdrawal.Merged || (IsWithdrawn && LateSeconds > 0);
+
+    /// <summary>Returns when the rules got the last event, from when it happened. Both are nanoseconds since 1970 UTC.</summary>
+    public long ReportedAt(long last) => long.CreateSaturating(last + ((Int128)LateSeconds * 1_000_000_000));
+
     /// <summary>Returns the timing of an event that the rules got at an agreed time. Both are nanoseconds since 1970 UTC.</summary>
     public static AlarmTiming Of(long happened, long now)
     {

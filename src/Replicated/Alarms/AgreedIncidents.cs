@@ -15,6 +15,7 @@ public sealed class AgreedIncidents : IOrderedApplication
     private readonly IncidentGrouper _grouper;
     private readonly AlarmStore _store;
     private readonly Func<Inventory> _inventory;
+    private readonly Func<long> _time; // Agreed.
 
     // Listing an alarm again can evict others, so it waits until the grouper has finished.
     private readonly List<(AlarmId Alarm, ImmutableArray<EntityLink> Links)> _stale = [];
@@ -22,9 +23,9 @@ public sealed class AgreedIncidents : IOrderedApplication
     private (Inventory Of, DeclaredLinks Links)? _declared;
     private long _reviewed;
 
-    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Counters counters, long maxBytes, bool isByTime)
+    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Func<long> time, Counters counters, long maxBytes, bool isByTime)
     {
-        (_store, _inventory) = (store, inventory);
+        (_store, _inventory, _time) = (store, inventory, time);
         _grouper = new(Declared, maxBytes, isByTime)
         {
             Changed = Tell,
@@ -77,27 +78,29 @@ public sealed class AgreedIncidents : IOrderedApplication
     }
 
     /// <summary>Groups some recent alarms again if the assets or scans have changed.</summary>
-    internal void Review(long time)
+    internal void Review()
     {
         if (_reviewed != _inventory().Revision) _grouper.BeginReview();
         if (!IsReviewing) return;
-        (_reviewed, _grouper.Now, _isGrouping) = (_inventory().Revision, time, true);
+        _reviewed = _inventory().Revision;
+        BeginGrouping();
         _grouper.Review();
         Relist();
     }
 
-    internal void Learn(BatchMatches matches, string edge, ImmutableArray<string> channels, long time, long latest)
+    internal void Learn(BatchMatches matches, string edge, ImmutableArray<string> channels, long latest)
     {
-        (_grouper.Now, _isGrouping) = (time, true);
+        BeginGrouping();
         _grouper.Learn(matches, edge, channels, latest);
         Relist();
     }
 
     /// <summary>Returns a revision of a stored alarm with its incident; null if the alarm has none.</summary>
-    internal Alarm? Continue(Alarm alarm, long time)
+    internal Alarm? Continue(Alarm alarm)
     {
-        (_grouper.Now, _isGrouping) = (time, true);
+        BeginGrouping();
         _grouper.Revise(alarm);
+        if (alarm.Timing.IsWithdrawn && IsVoid(alarm)) _grouper.ForgetEntities(alarm.Id);
         Relist();
         return _store.LatestOf(alarm.Id) is { Incident: { } incident } known ? alarm.In(incident, known.Related, known.Links) : null;
     }
@@ -110,21 +113,26 @@ public sealed class AgreedIncidents : IOrderedApplication
 
     internal bool CanWiden(AlarmId alarm) => _grouper.CanWiden(alarm);
 
-    internal void Widen(AlarmId alarm, RaisingEvent next, long time)
+    internal void Widen(AlarmId alarm, RaisingEvent next)
     {
-        (_grouper.Now, _isGrouping) = (time, true);
+        BeginGrouping();
         _grouper.Widen(alarm, next);
         Relist();
     }
 
     /// <summary>Returns a new alarm with its incident. The caller must store it.</summary>
-    internal Alarm Place(Alarm alarm, RaisingEvent raising, long time)
+    internal Alarm Place(Alarm alarm, RaisingEvent raising)
     {
-        (_grouper.Now, _isGrouping) = (time, true);
+        BeginGrouping();
         alarm = _grouper.Place(alarm, raising);
         Relist();
         return alarm;
     }
+
+    private bool IsVoid(Alarm alarm) =>
+        _store.RevisionsOf(alarm.Id).All(one => (alarm.Timing with { LateSeconds = one.Read().Timing.LateSeconds }).IsVoid);
+
+    private void BeginGrouping() => (_grouper.Now, _isGrouping) = (_time(), true);
 
     private void Tell(IncidentChange change) => Changed?.Invoke(change with { Time = _grouper.Now });
 

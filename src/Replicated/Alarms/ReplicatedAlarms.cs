@@ -21,11 +21,11 @@ internal static class ReplicatedAlarms
             ]);
     }
 
-    public static StateModule CreateIncidents(ModuleSet state, Action<IncidentChange> changed)
+    public static StateModule CreateIncidents(ModuleSet state, Func<long> time, Action<IncidentChange> changed)
     {
         var bytes = state.Domain.Tenant.Scale(IncidentGrouper.MemoryBytes);
         var incidents = new AgreedIncidents(
-            state.Get<AlarmTriage>().Store, Inventory, state.Counters, bytes, isByTime: state.Domain.Has(Feature.EventTimes));
+            state.Get<AlarmTriage>().Store, Inventory, time, state.Counters, bytes, isByTime: state.Domain.Has(Feature.EventTimes));
         incidents.Changed += changed;
         return new(Feature.Incidents, [incidents], [], [new("incidents and links, with their copies", bytes)]);
 

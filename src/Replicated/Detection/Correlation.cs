@@ -235,7 +235,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _inTime.EndCut(Correlate);
         Prepared.EndCut();
         _engine.OnTime(this);
-        Incidents?.Review(_inTime.Agreed);
+        Incidents?.Review();
         _late.Value = _inTime.Late;
         _alarmsDropped.Value = Store.Dropped;
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
@@ -318,7 +318,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         if (_domain.Has(Feature.Triage)) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
         alarm = alarm.WithLists(Store.ListsOf(alarm.Id));
         if (_domain.Has(Feature.AlarmLists)) alarm = alarm.WithLists(_targets.FindLists(alarm, Prepared.Matcher));
-        if (Incidents is { } incidents) alarm = incidents.Continue(alarm, _inTime.Agreed) ?? Place(incidents, alarm, raising);
+        if (Incidents is { } incidents) alarm = incidents.Continue(alarm) ?? Place(incidents, alarm, raising);
         if (!Store.Add(alarm)) return;
         if (isFirst) _alarmsMade.Add();
         _alarmsDropped.Value = Store.Dropped;
@@ -328,7 +328,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void OnContinued(AlarmId alarm, int index)
     {
-        if (Incidents?.CanWiden(alarm) == true) Incidents.Widen(alarm, _targets.Describe(index), _inTime.Agreed);
+        if (Incidents?.CanWiden(alarm) == true) Incidents.Widen(alarm, _targets.Describe(index));
     }
 
     /// <inheritdoc />
@@ -395,8 +395,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         if (Store.Has(alarm.Id)) return alarm; // A prediction that was withdrawn before the upgrade.
         var links = new BatchMatches();
         raising ??= _targets.FindRaising(alarm, Prepared.Matcher, links);
-        incidents.Learn(links, _targets.Edge, _channels, _inTime.Agreed, _engine.LatestTime);
-        return incidents.Place(alarm, raising, _inTime.Agreed);
+        incidents.Learn(links, _targets.Edge, _channels, _engine.LatestTime);
+        return incidents.Place(alarm, raising);
     }
 
     /// <summary>Publishes how a prediction turned out. That never reopens its alarm, and no later exception holds it back.</summary>
@@ -404,7 +404,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     {
         var (isStored, isWithdrawn) = (Store.Has(alarm.Id), alarm.Process!.IsWithdrawn);
         alarm = alarm.WithTarget(Store.TargetOf(alarm.Id)).WithLists(Store.ListsOf(alarm.Id));
-        alarm = Incidents?.Continue(alarm, _inTime.Agreed) ?? alarm;
+        alarm = Incidents?.Continue(alarm) ?? alarm;
         // A prediction that the store has dropped may still have effects that its withdrawal must end.
         if (isStored ? !Store.Add(alarm) : !isWithdrawn || IsSuppressed(alarm)) return;
         if (isStored && isWithdrawn) _triage.Withdraw(alarm.Id, _inTime.Agreed);
@@ -424,7 +424,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         var (matches, batch) = Prepared.Release(header, payload);
         _unusable.Add(matches.UnusableValues);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
-        Incidents?.Learn(matches, stream.Edge, _channels, _inTime.Agreed, _engine.LatestTime);
+        Incidents?.Learn(matches, stream.Edge, _channels, _engine.LatestTime);
         _targets.BeginBatch(stream, header.Instance.Seq, batch.Bytes, batch.UnpackedLength, isByTime: _domain.Has(Feature.EventTimes));
         if (Tuning.Filter is { } filter)
             foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _triage.CountSuppressed(number, events);

@@ -118,7 +118,8 @@ public sealed class ProcessPropertyTests
         }
 
         rig.Wait(200_000);
-        var holding = rig.Alarms.GroupBy(alarm => alarm.Id).Select(same => same.Last()).Where(alarm => !alarm.Process!.IsWithdrawn);
+        var holding = rig.Alarms.GroupBy(alarm => alarm.Id).Select(same => same.Last())
+            .Where(alarm => !alarm.Process!.IsWithdrawn && !alarm.Timing.IsWithdrawn);
         return
         [
             .. holding.Select(alarm => $"{alarm.Key[0].Value} {alarm.Process!.Word} {alarm.Process.Goal} at {alarm.Last / Second}")

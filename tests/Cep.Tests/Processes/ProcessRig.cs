@@ -94,7 +94,8 @@ internal sealed class ProcessRig(RuleDefinition rule, CorrelationLimits? limits 
     {
         var news = Alarms[_reported..].Select(alarm => alarm.Process is not { } found
             ? alarm.RuleId
-            : $"{(found.IsWithdrawn ? "withdrawn " : found.CameTrue ? "true " : "")}{found.Word} {found.Goal}".TrimEnd());
+            : $"{(found.IsWithdrawn || alarm.Timing.IsWithdrawn ? "withdrawn " : found.CameTrue ? "true " : "")}{found.Word} {found.Goal}"
+                .TrimEnd());
         _reported = Alarms.Count;
         return string.Join(", ", news);
     }

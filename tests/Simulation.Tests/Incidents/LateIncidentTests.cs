@@ -9,7 +9,7 @@ public sealed class LateIncidentTests
     private const string Burst = "  - {id: burst, version: 1, title: T, severity: critical, where: 'message contains \"Postponed\"', "
         + "key: [source.ip], threshold: 2, window_seconds: 600}\n"
         + "  - {id: silent, version: 1, title: T, severity: high, where: 'message contains \"ping\"', key: [host.name], "
-        + "unless: 'message contains \"pong\"', window_seconds: 60}\n";
+        + "unless: {where: 'message contains \"pong\"'}, window_seconds: 60}\n";
 
     private readonly IncidentRig _rig = new(Lines.Rules + Burst);
 
@@ -64,16 +64,18 @@ public sealed class LateIncidentTests
         Assert.Equal("AA", _rig.Groups);
     }
 
-    [Fact]
-    public void No_alarm_joins_a_withdrawn_one()
+    [Theory]
+    [InlineData(0, "AA")]
+    [InlineData(2, "AB")]
+    public void No_alarm_joins_a_refuted_one_unless_that_was_on_time(int hoursLate, string groups)
     {
-        _rig.Send("web-2 app: ping");
-        var answer = Ago(0, "web-2 app: pong");
-        _rig.Time = _rig.Time.AddHours(1);
+        var answer = Ago(hoursLate - 0.005, "web-2 app: pong");
+        _rig.Send(Ago(hoursLate, "web-2 app: ping"));
+        _rig.Time = _rig.Time.AddSeconds(70);
         _rig.Send("other app: hello");
         _rig.Send(answer);
         _rig.Send(Account("web-2"));
-        Assert.Equal(("AB", AlarmWithdrawal.Refuted), (_rig.Groups, _rig.Alarms[0].Timing.Withdrawal));
+        Assert.Equal((groups, AlarmWithdrawal.Refuted), (_rig.Groups, _rig.Alarms[0].Timing.Withdrawal));
     }
 
     [Fact]
