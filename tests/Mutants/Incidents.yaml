@@ -25,23 +25,23 @@
 - name: Replayed links are live
   patches:
     - file: src/Cep/Incidents/IncidentGrouper.cs
-      find: 'seen.IsReplayed ? _replayed : _live'
-      replace: '_live'
-  test: LinkTests.Replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
+      find: 'seen.IsReplayed && !_isByTime ? _replayed : _links'
+      replace: '_links'
+  test: LinkTests.At_level_4_replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
 
 - name: Replayed links join live alarms
   patches:
     - file: src/Cep/Incidents/AttackStep.cs
       find: '!tie.IsReplayed || other.IsReplayed'
       replace: 'true'
-  test: LinkTests.Replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
+  test: LinkTests.At_level_4_replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
 
 - name: A late link is ignored
   patches:
     - file: src/Cep/Incidents/IncidentGrouper.cs
       find: 'steps.Take(ReviewedMax)'
       replace: 'steps.Take(0)'
-  test: LinkTests.Replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
+  test: LinkTests.At_level_4_replayed_links_apply_at_their_own_time_and_only_to_replayed_alarms
 
 - name: Logs outrank assets
   patches:
@@ -277,3 +277,61 @@
       find: 'Book.AlarmsOf(incident).Any('
       replace: 'Book.AlarmsOf(incident).All('
   test: FutureAlarmTests.An_incident_with_another_open_alarm_stays_open
+
+- name: Links have the time of arrival
+  patches:
+    - file: src/Cep/Incidents/IncidentGrouper.cs
+      find: 'if (!_isByTime) seen = seen with'
+      replace: 'seen = seen with'
+  test: LateIncidentTests.Every_order_of_an_attack_gives_the_same_incidents
+
+- name: A late login ties nothing
+  patches:
+    - file: src/Cep/Incidents/IncidentGrouper.cs
+      find: 'isLogin && !_isByTime'
+      replace: 'isLogin'
+  test: LateIncidentTests.Every_order_of_an_attack_gives_the_same_incidents
+
+- name: An incident grows backward without end
+  patches:
+    - file: src/Cep/Incidents/IncidentJoiner.cs
+      find: '= recent.IsByTime'
+      replace: '= !recent.IsByTime'
+  test: LateIncidentTests.Alarms_that_arrive_together_are_grouped_by_their_own_times
+  arguments: [-23, 2]
+
+- name: A revision keeps its first time
+  patches:
+    - file: src/Cep/Incidents/IncidentGrouper.cs
+      find: '_recent.Move(step, alarm.First,'
+      replace: '_recent.Move(step, step.Alarm.First,'
+  test: LateIncidentTests.A_revision_that_begins_earlier_joins_the_incident_before_it
+
+- name: Alarms join a void one
+  patches:
+    - file: src/Replicated/Alarms/AgreedIncidents.cs
+      find: '&& IsVoid(alarm)'
+      replace: '&& !IsVoid(alarm)'
+  test: LateIncidentTests.No_alarm_joins_a_refuted_one_unless_that_was_on_time
+  arguments: [2, AB]
+
+- name: Timestamps expire links
+  patches:
+    - file: src/Cep/Incidents/LinkTable.cs
+      find: 'now <= old.Confirmed'
+      replace: 'seen.Time <= old.Last'
+  test: LateIncidentTests.The_links_of_a_backlog_expire_by_agreed_time
+
+- name: An alarm of two edges has no target
+  patches:
+    - file: src/Cep/Alarms/AlarmTargets.cs
+      find: ' || (_isByTime && alarm.Events.Any(IsInBatch))'
+      replace: ''
+  test: LateIncidentTests.A_late_event_of_another_edge_gives_its_alarm_a_target_but_no_account
+
+- name: A late attempt names the entered account
+  patches:
+    - file: src/Cep/Alarms/AlarmTargets.cs
+      find: 'alarm.EventsOmitted > 0'
+      replace: 'alarm.EventsOmitted >= 0'
+  test: LateIncidentTests.A_late_event_of_another_edge_gives_its_alarm_a_target_but_no_account

@@ -110,7 +110,7 @@
     - file: src/Cep/Instances/ProcessEngine.cs
       find: 'isReplayed ? process.TableOf(edge) : '
       replace: ''
-  test: ProcessTests.Replayed_cases_follow_the_lines_of_their_edge
+  test: ProcessTests.At_level_4_replayed_cases_follow_the_lines_of_their_edge
 
 - name: Expiry leaves predictions open
   patches:
@@ -195,6 +195,97 @@
       find: '_withdrawn.Count > 0'
       replace: 'false'
   test: ProcessRuleTests.A_flood_of_withdrawals_reopens_nothing
+
+- name: A backlog misses its deadlines
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'one.Lag = lag;'
+      replace: 'one.Lag = 0;'
+  test: LateProcessTests.A_backlog_has_as_long_for_its_response_as_a_live_log
+
+- name: An old event postpones deadlines
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'item.Time >= one.Last) one.Lag'
+      replace: 'item.Count > 0) one.Lag'
+  test: LateProcessTests.An_older_event_postpones_no_deadline
+
+- name: Late events do not wait
+  patches:
+    - file: src/Cep/Instances/ProcessEngine.cs
+      find: 'item.Arrived + LateWait'
+      replace: 'item.Arrived + (0 * LateWait)'
+  test: LateProcessTests.A_shuffled_batch_raises_nothing
+
+- name: A late response meets no deadline
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'item.Time < history.Passed || '
+      replace: ''
+  test: LateProcessTests.A_late_response_withdraws_the_violation_also_from_rules_that_count_it
+
+- name: Cases follow the order of arrival
+  patches:
+    - file: src/Cep/Instances/GraceOrder.cs
+      find: 'events[i].Time > item.Time || '
+      replace: ''
+  test: ProcessPropertyTests.Every_delivery_leaves_the_findings_of_the_live_log
+
+- name: A revised case forgets the timers that have fired
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'monitor.PassTime(history.Passed);'
+      replace: ''
+  test: ProcessPropertyTests.Every_delivery_leaves_the_findings_of_the_live_log
+
+- name: A revised case counts twice
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'history.Ended.Append(one.Marks)'
+      replace: 'history.Ended'
+  test: ProcessPropertyTests.Every_delivery_leaves_the_findings_of_the_live_log
+
+- name: A backdated event withdraws any finding
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'past.Raised > CorrelationLimits.LatenessMax'
+      replace: 'past.Raised < 0'
+  test: LateProcessTests.A_backdated_event_does_not_withdraw_an_old_alarm
+
+- name: An expired case is forgotten at once
+  patches:
+    - file: src/Cep/Instances/InstanceMonitor.cs
+      find: 'Expiry + CorrelationLimits.LatenessMax'
+      replace: 'Expiry'
+  test: LateProcessTests.A_late_event_continues_an_expired_case
+
+- name: A history grows without limit
+  patches:
+    - file: src/Cep/Instances/InstanceRevision.cs
+      find: 'if (one.History is { IsTooLong: true }) one.History = null;'
+      replace: ''
+  test: LateProcessTests.A_long_case_counts_late_events_as_they_arrive_and_the_next_case_is_exact_again
+
+- name: Timestamps choose the cases to evict
+  patches:
+    - file: src/Cep/Instances/InstanceEviction.cs
+      find: 'one.Last + one.Lag'
+      replace: 'one.Last'
+  test: LateProcessTests.Eviction_follows_arrival
+
+- name: A live event leaves a case silent
+  patches:
+    - file: src/Cep/Instances/InstanceMonitor.cs
+      find: 'item.IsReplayed && (one.Count == 0 ||'
+      replace: '(item.IsReplayed ||'
+  test: LateProcessTests.Replayed_and_live_events_form_one_case
+
+- name: An upgrade ends replayed cases
+  patches:
+    - file: src/Cep/Instances/ProcessEngine.cs
+      find: 'one.Lag = LagOf(one.Last, Raised.Now);'
+      replace: ''
+  test: LateProcessTests.An_upgrade_keeps_replayed_cases_and_their_clocks
 
 # It shows only if a core restores a snapshot with cases, and so proves that the scenario does that.
 - name: A restored core forgets its cases

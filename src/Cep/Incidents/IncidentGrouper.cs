@@ -15,7 +15,6 @@ public sealed class IncidentGrouper
 
     private const int ReviewedMax = 64; // Alarms for each batch.
     private const int ReviewedPerCall = 256, FurtherMax = 4;
-    private const long ByTime = -1; // Begins a state of feature level 5.
 
     private readonly Func<DeclaredLinks> _declared;
     private readonly int _maxLinks;
@@ -144,7 +143,7 @@ public sealed class IncidentGrouper
     /// <summary>Adds alarms from before the upgrade, in the incidents that clients have computed for them.</summary>
     public void Adopt(IReadOnlyList<Alarm> alarms)
     {
-        Now = 0; // Replicas that restore at other times must evict the same alarms.
+        Now = 0; // So that what is evicted does not depend on earlier calls.
         var byId = alarms.ToDictionary(alarm => alarm.Id.ToString());
         var shown = alarms.Where(alarm => alarm.Process?.IsWithdrawn != true)
             .Select(alarm => Summarize(alarm) with { Id = alarm.Id.ToString(), Target = alarm.Target });
@@ -187,7 +186,6 @@ public sealed class IncidentGrouper
     /// <summary>Writes the state.</summary>
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        if (_isByTime) destination.WriteInt64(ByTime);
         destination.WriteInt64(_reviewFrom);
         Book.Write(destination);
         _links.Write(destination);
@@ -199,14 +197,12 @@ public sealed class IncidentGrouper
         });
     }
 
-    /// <summary>Replaces the state. No bytes stand for the initial one.</summary>
+    /// <summary>Replaces the state, which can be from before links had event times. No bytes stand for the initial one.</summary>
     /// <exception cref="FormatException">The bytes are something else.</exception>
-    public void Restore(ReadOnlySpan<byte> state)
+    public void Restore(ReadOnlySpan<byte> state, bool wasByTime)
     {
         var reader = new BinaryFormReader(state.IsEmpty ? new byte[(2 * sizeof(long)) + (4 * sizeof(int))] : state);
         _reviewFrom = reader.ReadInt64();
-        var wasByTime = _reviewFrom == ByTime;
-        if (wasByTime) _reviewFrom = reader.ReadInt64();
         Book.Read(ref reader);
         (_links, _replayed, _recent) = (new(_maxLinks, _isByTime), new(_maxLinks, _isByTime), new(_maxStepBytes, _isByTime));
         _links.Read(ref reader, wasByTime);

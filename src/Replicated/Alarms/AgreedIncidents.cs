@@ -12,6 +12,8 @@ namespace Massif.Replicated.Alarms;
 /// <summary>The incidents of the stored alarms, and the links by which they are grouped.</summary>
 public sealed class AgreedIncidents : IOrderedApplication
 {
+    private const byte ByArrival = 1, ByEventTime = 2; // Versions of the state.
+
     private readonly IncidentGrouper _grouper;
     private readonly AlarmStore _store;
     private readonly Func<Inventory> _inventory;
@@ -26,6 +28,7 @@ public sealed class AgreedIncidents : IOrderedApplication
     internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Func<long> time, Counters counters, long maxBytes, bool isByTime)
     {
         (_store, _inventory, _time) = (store, inventory, time);
+        Version = isByTime ? ByEventTime : ByArrival;
         _grouper = new(Declared, maxBytes, isByTime)
         {
             Changed = Tell,
@@ -47,7 +50,7 @@ public sealed class AgreedIncidents : IOrderedApplication
     public string Name => "incidents";
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public byte Version { get; }
 
     /// <inheritdoc />
     public bool LeavesOutEmptyState => true;
@@ -68,10 +71,14 @@ public sealed class AgreedIncidents : IOrderedApplication
     }
 
     /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state) => Restore(state, Version);
+
+    /// <inheritdoc />
     /// <remarks>The alarms are restored before it. If they have no incidents, the domain has just been upgraded.</remarks>
-    public void Restore(ReadOnlySpan<byte> state)
+    public void Restore(ReadOnlySpan<byte> state, byte storedVersion)
     {
-        _grouper.Restore(BinaryPrimitives.TryReadInt64LittleEndian(state, out _reviewed) ? state[sizeof(long)..] : state);
+        var rest = BinaryPrimitives.TryReadInt64LittleEndian(state, out _reviewed) ? state[sizeof(long)..] : state;
+        _grouper.Restore(rest, wasByTime: storedVersion == ByEventTime && !state.IsEmpty);
         if (!state.IsEmpty || _store.Count == 0) return;
         _grouper.Adopt(_store.ReadLatest());
         _store.SetIncidents(Book.IncidentOf);

@@ -74,6 +74,16 @@ public sealed class LateProcessTests
     }
 
     [Fact]
+    public void A_reset_of_the_time_shortens_the_wait_of_a_case_that_seemed_late()
+    {
+        var rig = Start(Timed);
+        rig.SendLate("a", 10);
+        rig.Engine.LatestTime = 20 * Second;
+        rig.Engine.ForgetFuture(rig);
+        Assert.Equal("due_soon g, true due_soon g, violated g", rig.Wait(110));
+    }
+
+    [Fact]
     public void Eviction_follows_arrival()
     {
         var rig = Start(Line, new() { InstanceBytes = 10_000 });
