@@ -94,7 +94,10 @@ internal sealed class ProcessBacktest : ICorrelationOutput
         foreach (var cases in _log.Instances.Chunk(InstancesPerEngine))
         {
             cancel.ThrowIfCancellationRequested();
-            var engine = new CorrelationEngine(rules) { LatestTime = end + CorrelationEngine.AnswerDelayNanoseconds };
+
+            // Each case is complete and in order, so none of its deadlines must wait for late events.
+            var limits = new CorrelationLimits { CountsByArrival = true };
+            var engine = new CorrelationEngine(rules, limits) { LatestTime = end + CorrelationEngine.AnswerDelayNanoseconds };
             foreach (var (number, (name, steps)) in cases.Index())
             {
                 var before = engine.Processes[0];
