@@ -4,6 +4,7 @@ namespace Massif.Cep;
 internal static class InstanceEviction
 {
     /// <summary>Returns the cases beyond their share of some bytes: finished ones first, then the longest idle by arrival.</summary>
+    /// <remarks>It removes the histories of active cases before it chooses one of those.</remarks>
     public static List<(ProcessState Process, InstanceTable Table, ProcessInstance Instance)> Choose(
         IEnumerable<ProcessState> processes, long bytes)
     {
@@ -20,8 +21,11 @@ internal static class InstanceEviction
             foreach (var part in edge.Where(part => part.Bytes > share))
             {
                 var excess = part.Bytes - share;
-                foreach (var one in part.Instances.OrderBy(IsActive).ThenBy(one => one.Last + one.Lag).TakeWhile(_ => excess > 0))
+                var (ordered, hasHistories) = (part.Instances.OrderBy(IsActive).ThenBy(one => one.Last + one.Lag).ToList(), true);
+                foreach (var one in ordered)
                 {
+                    if (hasHistories && IsActive(one)) (excess, hasHistories) = (RemoveHistories(ordered.Where(IsActive), excess), false);
+                    if (excess <= 0) break;
                     chosen.Add((part.Process, part.Table, one));
                     excess -= one.Bytes;
                 }
@@ -37,5 +41,17 @@ internal static class InstanceEviction
         for (var goal = 0; goal < one.Deadlines.Length; goal++)
             if (one.Model.Goals[goal].IsWaiting(one.Position.Goals[goal])) return true;
         return one.IsRunning || one.Held is not null;
+    }
+
+    /// <summary>Frees some bytes, and returns how many remain to be freed.</summary>
+    private static long RemoveHistories(IEnumerable<ProcessInstance> cases, long excess)
+    {
+        foreach (var one in cases.TakeWhile(_ => excess > 0))
+        {
+            excess -= one.History?.Bytes ?? 0;
+            one.History = null;
+        }
+
+        return excess;
     }
 }

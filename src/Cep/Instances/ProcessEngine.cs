@@ -73,7 +73,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
             (_byRule[index], process.Rule, process.Current.Number) = (process, rule.Definition, rule.Definition.Version);
         }
 
-        _bytes = Processes.SelectMany(process => process.Tables).SelectMany(table => table.Instances).Sum(one => (long)one.Bytes);
+        CountBytes();
     }
 
     public InstanceOrigin OriginOf(in EventOrigin origin)
@@ -297,7 +297,6 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         if (_bytes <= limits.InstanceBytes) return;
         foreach (var (process, table, one) in InstanceEviction.Choose(Processes, limits.InstanceBytes / 4 * 3))
         {
-            _bytes -= one.Bytes;
             var monitor = Monitor(process, table, one);
             while (one.Held is [_, ..] held) Apply(process, table, one, GraceOrder.TakeNext(one, held));
             monitor.WithdrawAll(one.Last);
@@ -307,5 +306,9 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         }
 
         foreach (var table in Processes.SelectMany(process => process.Tables)) table.Compact();
+        CountBytes();
     }
+
+    private void CountBytes() =>
+        _bytes = Processes.SelectMany(process => process.Tables).SelectMany(table => table.Instances).Sum(one => (long)one.Bytes);
 }

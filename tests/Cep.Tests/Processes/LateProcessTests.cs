@@ -91,8 +91,8 @@ public sealed class LateProcessTests
         rig.Wait(100);
         rig.SendLate("a", 10);
         rig.Wait(20);
-        for (var i = 0; i < 5; i++) rig.Send("a", $"new{i}");
-        Assert.NotEqual(0, rig.Engine.ForgottenKeys);
+        for (var i = 0; rig.Engine.ForgottenKeys == 0; i++) rig.Send("a", $"new{i}");
+        Assert.InRange(rig.Engine.Processes[0].Running, 15, 20); // Histories went first.
         Assert.Equal("", rig.SendLate("b", 20) + rig.Wait(20));
     }
 

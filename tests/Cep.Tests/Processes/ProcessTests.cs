@@ -115,7 +115,7 @@ public sealed class ProcessTests
         Assert.Equal(0, rig.Engine.ForgottenKeys);
         for (var i = 0; i < 100; i++) rig.Send("a", $"flood{i}");
         var counts = rig.Engine.Processes[0];
-        Assert.InRange(counts.Running, 8, 12);
+        Assert.InRange(counts.Running, 13, 20);
         Assert.Equal(counts.Evicted, rig.Engine.ForgottenKeys);
         Assert.Equal(100 + counts.Evicted, rig.Alarms.Count(alarm => alarm.Process!.IsWithdrawn));
         Assert.Equal("true possible g, violated g", rig.Send("x", "quiet"));
