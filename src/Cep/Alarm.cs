@@ -107,6 +107,9 @@ public sealed class Alarm
     /// <summary>Gets how late this revision is, and whether it withdraws the alarm.</summary>
     public AlarmTiming Timing { get; internal init; }
 
+    /// <summary>Gets whether this revision can start a reaction. That of an import can, because it is only simulated.</summary>
+    public bool CanReact => !Timing.IsWithdrawn && (Replayed || !Timing.IsOver);
+
     /// <summary>Gets the key, in the order of the rule, without fields that the events do not have.</summary>
     public ImmutableArray<AlarmKeyField> Key { get; }
 

@@ -24,8 +24,7 @@ public static class AlarmJson
         WriteTexts(writer, "channels", alarm.Channels);
         writer.WriteBoolean("replayed", alarm.Replayed);
         if (alarm.Timing.LateSeconds > 0) writer.WriteNumber("late_seconds", alarm.Timing.LateSeconds);
-        if (alarm.Timing.IsWithdrawn)
-            writer.WriteString("withdrawn", alarm.Timing.Withdrawal == AlarmWithdrawal.Merged ? "merged" : "refuted");
+        if (TimingWording.WordOf(alarm.Timing.Withdrawal) is { } withdrawal) writer.WriteString("withdrawn", withdrawal);
         WriteFields(writer, "key", alarm.Key);
         WriteTime(writer, "first", alarm.First);
         WriteTime(writer, "last", alarm.Last);

@@ -26,7 +26,8 @@ internal static class AlarmTools
         var limit = call.ReadLimit(answer);
         var (list, work) = await AlarmChoice.ReadAllAsync(caller.Cores, answer, cancel);
         var matches = list.Alarms.Reverse().Where(alarm => choice.About?.Holds(alarm) != false)
-            .Where(alarm => choice.Fits(Enum.Parse<AlarmSeverity>(alarm.Severity, true), TimeOf(alarm.First), TimeOf(alarm.Last))).ToList();
+            .Where(alarm => choice.Fits(Enum.Parse<AlarmSeverity>(alarm.Severity, true), TimeOf(alarm.First), TimeOf(alarm.Reported)))
+            .ToList();
         var shown = choice.Show(matches, alarm => work.StateOf(alarm.Id, now) is AlarmState.Open or AlarmState.Acknowledged, list, answer);
         answer.AddRows("alarms", shown.Select(alarm => Describe(alarm, work)), limit, "Narrow the list with about, severity or since.");
         return answer;
@@ -62,6 +63,7 @@ internal static class AlarmTools
         alarm.Count,
         alarm.First,
         alarm.Last,
+        Timing = TimingWording.MarkOf(alarm.Timing),
         alarm.Incident,
     };
 

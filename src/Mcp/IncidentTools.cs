@@ -138,6 +138,7 @@ internal static class IncidentTools
         alarm.Count,
         First = Rfc3339.ToString(alarm.First),
         Last = Rfc3339.ToString(alarm.Last),
+        Timing = TimingWording.MarkOf(alarm.Timing),
     };
 
     private sealed record KnownIncidents(List<IncidentInfo> Incidents, AlarmList List, AlarmWork Work, RuleFacts Rules);

@@ -97,8 +97,8 @@
 - name: Overlapping runs count an event again
   patches:
     - file: src/Cep/Schedules/ScheduledAlarms.cs
-      find: 'one.Place <= known?.Newest'
-      replace: 'one.Place < known?.Newest'
+      find: 'one.Place <= counted'
+      replace: 'one.Place < counted'
   test: ScheduledAlarmTests.Overlapping_runs_revise_one_alarm_and_count_each_event_once
 
 - name: A row lacks the channels of its group
@@ -212,3 +212,17 @@
       find: 'BecameLive = before.IsReplayed && !isReplayed'
       replace: 'BecameLive = false'
   test: ScheduledBlockTests.Replayed_events_raise_a_replayed_alarm_which_hides_no_live_one
+
+- name: A late period ends at the run
+  patches:
+    - file: src/Cep/Schedules/ScheduledSearch.cs
+      find: 'age == 0 ? long.MaxValue : end'
+      replace: 'long.MaxValue'
+  test: LatePeriodTests.Events_that_are_hours_apart_do_not_add_up_because_they_arrive_together
+
+- name: A late attack joins a later alarm of its key
+  patches:
+    - file: src/Cep/Schedules/ScheduledAlarms.cs
+      find: '(row.LastAge == 0 || known'
+      replace: '(row.LastAge >= 0 || known'
+  test: LatePeriodTests.Each_attack_of_a_backlog_has_one_alarm_in_any_order_of_delivery

@@ -27,3 +27,24 @@
       find: 'domain?.Has(Feature.LastingTriage)'
       replace: 'domain?.Has(Feature.TimeReset)'
   test: AlarmTriageTests.Level_4_evicts_only_the_case_of_a_closed_alarm
+
+- name: A backdated line closes an alarm that was on time
+  patches:
+    - file: src/Replicated/Alarms/WithdrawnAlarms.cs
+      find: 'LateSeconds = lateSeconds'
+      replace: 'LateSeconds = lateSeconds + 1'
+  test: LateAlarmTests.A_refutation_closes_only_an_alarm_that_was_late
+
+- name: A withdrawal needs no stored alarm
+  patches:
+    - file: src/Replicated/Detection/Correlation.cs
+      find: 'if (Store.Has(alarm.Id)) WithdrawnAlarms'
+      replace: 'WithdrawnAlarms'
+  test: LateAlarmTests.The_withdrawal_of_an_alarm_that_is_not_stored_is_dropped
+
+- name: An attack that is over causes a block
+  patches:
+    - file: src/Replicated/Commands/Reactions.cs
+      find: '!alarm.CanReact || '
+      replace: ''
+  test: LateAlarmTests.An_attack_that_is_over_blocks_nothing_until_it_goes_on

@@ -37,6 +37,10 @@ public sealed record IncidentAlarm(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Incident { get; init; }
 
+    /// <inheritdoc cref="Alarm.Timing"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public AlarmTiming Timing { get; init; }
+
     /// <inheritdoc cref="Alarm.Links"/>
     [JsonIgnore]
     public IReadOnlyList<EntityLink> Links { get; init; } = [];
@@ -76,6 +80,10 @@ public sealed record Incident(
     long Last,
     long Count)
 {
+    /// <summary>Gets how late the least late of its alarms is.</summary>
+    [JsonIgnore]
+    public AlarmTiming Delay => new(Alarms.Min(alarm => (long?)alarm.Timing.LateSeconds) ?? 0);
+
     /// <summary>Returns the links of its alarms' entities, each once, with its latest period.</summary>
     public IReadOnlyList<EntityLink> Links() =>
     [

@@ -15,8 +15,9 @@ internal sealed class ScheduledQuery
     /// <param name="rule">A rule with a schedule.</param>
     /// <param name="context">The time of the run, and what the search reads besides events.</param>
     /// <param name="tracesAfter">The position after which events are new; null not to trace the events behind the rows.</param>
+    /// <param name="recentSince">The end of the previous period that this run has searched.</param>
     /// <exception cref="ScheduleException">The search or the key is invalid.</exception>
-    public ScheduledQuery(RuleDefinition rule, StageContext context, ulong? tracesAfter)
+    public ScheduledQuery(RuleDefinition rule, StageContext context, ulong? tracesAfter, long recentSince = long.MaxValue)
     {
         _rule = rule;
         var text = rule.Schedule!.Search;
@@ -26,7 +27,7 @@ internal sealed class ScheduledQuery
         var since = now - (rule.Schedule.OverSeconds * Second);
         context = context with { Span = StageSyntax.SpanFor(since, now, Filter), Range = StageSyntax.RangeFor(since, now, Filter) };
         var scope = new StageScope(context) { OptionalKeys = [.. rule.Key.Where(name => name.EndsWith('?')).Select(name => name[..^1])] };
-        if (tracesAfter is { } position) scope.Trace = new(scope, position);
+        if (tracesAfter is { } position) scope.Trace = new(scope, position) { RecentSince = recentSince };
         var stages = pipe < 0 ? [] : ParseStages(text, pipe, scope);
         AddKeyStage(scope);
         Plan = new(pipe < 0 ? "" : text[pipe..], scope, stages);

@@ -13,6 +13,12 @@ namespace Massif.Cep.Schedules;
 /// <param name="Origin">The events behind it; null if it has none.</param>
 internal sealed record ScheduledRow(byte[] Key, RowOrigin? Origin)
 {
+    /// <summary>Gets how long before the run the first period with this row has ended, in nanoseconds.</summary>
+    public long FirstAge { get; init; }
+
+    /// <summary>Gets the same for the last one; 0 if the current period has the row.</summary>
+    public long LastAge { get; init; }
+
     public static byte[] KeyOf(IEnumerable<string> values)
     {
         var key = new ArrayBufferWriter<byte>();
@@ -45,6 +51,7 @@ public sealed record ScheduledResult
         Table,
         Failure,
         UntracedRows,
+        Late, // What was left out, then one of the kinds with rows, then their ages. Only from feature level 5 on.
     }
 
     /// <summary>Gets why the run has no rows; null if it succeeded.</summary>
@@ -65,6 +72,12 @@ public sealed record ScheduledResult
     /// <summary>Gets whether the rows lack their events, because the search exceeded a limit when it traced them.</summary>
     public bool IsUntraced { get; internal init; }
 
+    /// <summary>Gets how many events were too late to be searched.</summary>
+    public long TooLate { get; internal init; }
+
+    /// <summary>Gets how many earlier periods have late events but no result, because of a limit.</summary>
+    public long Unsearched { get; internal init; }
+
     internal ImmutableArray<ScheduledRow> Rows { get; init; } = [];
 
     /// <summary>Returns the result of a run that has failed.</summary>
@@ -78,14 +91,19 @@ public sealed record ScheduledResult
         var reader = new BinaryFormReader(bytes);
         var kind = (Kind)reader.ReadByte();
         if (kind == Kind.Failure) return Failed(ReadFailure(ref reader), reader.ReadText());
+        var isLate = kind == Kind.Late;
+        var (tooLate, unsearched) = isLate ? (reader.ReadInt64(), reader.ReadInt64()) : default;
+        if (isLate) kind = (Kind)reader.ReadByte();
         var result = new ScheduledResult { Count = reader.ReadInt32(), Skipped = reader.ReadInt64() };
         if (kind == Kind.Table && rule.Schedule?.Into is { } name)
             return result with { Table = LookupTable.Read(name, reader.ReadBytes().ToArray()) };
         var rows = reader.ReadList(ReadRow);
+        for (var i = 0; isLate && i < rows.Length; i++)
+            rows = rows.SetItem(i, rows[i] with { FirstAge = reader.ReadInt64(), LastAge = reader.ReadInt64() });
         var isValid = (kind is Kind.Rows or Kind.UntracedRows) && reader.AtEnd && rows.Length <= RuleSchedule.MaxAlarmRows
-            && rows.All(row => KeyReader.IsKey(row.Key, rule.Key.Count));
+            && rows.All(row => KeyReader.IsKey(row.Key, rule.Key.Count) && row.LastAge >= 0 && row.FirstAge >= row.LastAge);
         if (!isValid) throw new FormatException("The rows do not match the rule.");
-        return result with { Rows = rows, IsUntraced = kind == Kind.UntracedRows };
+        return result with { Rows = rows, IsUntraced = kind == Kind.UntracedRows, TooLate = tooLate, Unsearched = unsearched };
     }
 
     /// <summary>Returns the binary form.</summary>
@@ -100,11 +118,25 @@ public sealed record ScheduledResult
             return bytes.WrittenSpan.ToArray();
         }
 
+        var isLate = TooLate > 0 || Unsearched > 0 || Rows.Any(row => row.FirstAge > 0);
+        if (isLate)
+        {
+            bytes.WriteByte((byte)Kind.Late);
+            bytes.WriteInt64(TooLate);
+            bytes.WriteInt64(Unsearched);
+        }
+
         bytes.WriteByte((byte)(Table is not null ? Kind.Table : IsUntraced ? Kind.UntracedRows : Kind.Rows));
         bytes.WriteInt32(Count);
         bytes.WriteInt64(Skipped);
         if (Table is null) bytes.WriteList(Rows, row => WriteRow(bytes, row));
         else bytes.WriteBytes(Table.Content);
+        foreach (var row in isLate ? Rows : [])
+        {
+            bytes.WriteInt64(row.FirstAge);
+            bytes.WriteInt64(row.LastAge);
+        }
+
         return bytes.WrittenSpan.ToArray();
     }
 

@@ -5,8 +5,8 @@ using Massif.Query.Tables;
 
 namespace Massif.Cep.Schedules;
 
-/// <summary>Adds the events of a run's range to its stages, in any order, if they meet a condition. That is null for all.</summary>
-public delegate void EventScan(EventFilter? condition, StagePlan plan, StageRun stages);
+/// <summary>Adds the events of a range to the stages of a run, in any order, if they meet a condition. That is null for all.</summary>
+public delegate void EventScan(EventFilter? condition, StagePlan plan, StageRun stages, RunRange range);
 
 /// <summary>What a run reads besides events. It must be equal on all cores.</summary>
 /// <param name="Context">The time of the run, the lists, the tables and the assets.</param>
@@ -23,6 +23,8 @@ public sealed record RunInputs(StageContext Context, ulong NewAfter)
 /// <summary>The checked search of a scheduled rule. Immutable, so any thread can run it.</summary>
 public sealed class ScheduledSearch : ICompiledSearch
 {
+    private const long Second = 1_000_000_000;
+
     // Only a result with very long keys or entities lists fewer events, to fit in a post.
     private static readonly int[] EventsPerRow = [RowOrigin.MaxEvents, 4, 1];
 
@@ -64,15 +66,13 @@ public sealed class ScheduledSearch : ICompiledSearch
 
     /// <summary>Runs the search. The result depends only on the inputs and on the events of the scan.</summary>
     /// <param name="inputs">What it reads besides events.</param>
-    /// <param name="scan">Reads the events. It is called a second time if there are rows.</param>
+    /// <param name="scan">Reads the events. It is called for each period, and a second time if that has rows.</param>
     /// <param name="pace">Is called often, with the bytes in use. It may block, or throw to end the run.</param>
     public ScheduledResult Run(RunInputs inputs, EventScan scan, Action<long> pace)
     {
-        // Tracing needs each event, whereas a plain count takes thousands at once. Most runs have no rows, and so need no trace.
-        var plain = RunOnce(inputs, scan, pace, tracesAfter: null);
-        if (plain.Rows.IsEmpty) return plain.Table?.Revision == inputs.TableRevision ? plain with { Table = null } : plain;
-        var traced = RunOnce(inputs, scan, pace, inputs.NewAfter);
-        return FitInPost(traced.Failure is null ? traced : plain with { IsUntraced = true });
+        var result = RunPeriod(inputs, age: 0, long.MaxValue, scan, pace);
+        if (Schedule.Into is not null) return result.Table?.Revision == inputs.TableRevision ? result with { Table = null } : result;
+        return result.Failure is null && inputs.Context.IsExact ? AddLatePeriods(result, inputs, scan, pace) : FitInPost(result);
     }
 
     /// <summary>Returns the columns that the search names and would lose if a table were replaced; empty if it would still work.</summary>
@@ -92,6 +92,7 @@ public sealed class ScheduledSearch : ICompiledSearch
 
     private static ScheduledResult FitInPost(ScheduledResult result)
     {
+        if (result.Rows.IsEmpty) return result;
         foreach (var events in EventsPerRow)
         {
             var shortened = result with { Rows = [.. result.Rows.Select(row => Shorten(row, events))] };
@@ -136,16 +137,62 @@ public sealed class ScheduledSearch : ICompiledSearch
         }
     }
 
-    private ScheduledResult RunOnce(RunInputs inputs, EventScan scan, Action<long> pace, ulong? tracesAfter)
+    /// <summary>Searches the earlier periods of the late events again, each as the run at its end would have (J6).</summary>
+    private ScheduledResult AddLatePeriods(ScheduledResult current, RunInputs inputs, EventScan scan, Action<long> pace)
+    {
+        var now = inputs.Context.Now!.Value;
+        var late = new LatePeriods(Definition, now);
+        var isRelative = ScheduledFilter.ConditionOf(Schedule, now: null) is null;
+        var filter = isRelative ? null : new ScheduledQuery(Definition, inputs.Context, tracesAfter: null).Filter;
+        var searchedUntil = long.MaxValue;
+        foreach (var age in late.Find(filter, inputs.Context, scan, pace))
+        {
+            var earlier = RunPeriod(inputs, age, searchedUntil, scan, pace);
+            if (earlier.Failure is not null || earlier.IsUntraced) late.Unsearched++;
+            else late.Add(earlier.Rows, age);
+            searchedUntil = now - age;
+        }
+
+        if (searchedUntil < now && !current.Rows.IsEmpty) current = RunPeriod(inputs, age: 0, searchedUntil, scan, pace);
+        late.Add(current.Rows, age: 0);
+        current = current with { TooLate = late.TooLate, Unsearched = late.Unsearched };
+
+        // Late rows must not fail the run, so the oldest make room.
+        for (var rows = late.RowsAfter(inputs.NewAfter); ; rows.RemoveAt(0))
+        {
+            if (rows.Count <= RuleSchedule.MaxAlarmRows && FitInPost(current with { Rows = [.. rows] }) is var result
+                && (result.Failure is null || rows[0].LastAge == 0))
+                return result;
+            current = current with { Unsearched = current.Unsearched + 1 };
+        }
+    }
+
+    private ScheduledResult RunPeriod(RunInputs inputs, long age, long recentSince, EventScan scan, Action<long> pace)
+    {
+        var end = inputs.Context.Now!.Value - age;
+        var range = inputs.Context.IsExact
+            ? new RunRange(end - LatePeriods.LengthOf(Schedule), age == 0 ? long.MaxValue : end)
+            : new RunRange(end - (Schedule.OverSeconds * Second)) { IsByArrival = true };
+        inputs = inputs with { Context = inputs.Context with { Now = end } };
+
+        // Tracing needs each event, whereas a plain count takes thousands at once. Most runs have no rows, and so need no trace.
+        var plain = RunOnce(inputs, range, scan, pace, tracesAfter: null, recentSince);
+        if (plain.Rows.IsEmpty) return plain;
+        var traced = RunOnce(inputs, range, scan, pace, inputs.NewAfter, recentSince);
+        return traced.Failure is null ? traced : plain with { IsUntraced = true };
+    }
+
+    private ScheduledResult RunOnce(
+        RunInputs inputs, RunRange range, EventScan scan, Action<long> pace, ulong? tracesAfter, long recentSince)
     {
         try
         {
-            var query = new ScheduledQuery(Definition, inputs.Context, tracesAfter);
+            var query = new ScheduledQuery(Definition, inputs.Context, tracesAfter, recentSince);
             if (query.FindUnknownName() is { } name)
                 return ScheduledResult.Failed(SearchFailure.UnknownName, $"there is no table or list '{name}'");
             var maxRows = Schedule.Into is null ? RuleSchedule.MaxAlarmRows : RuleSchedule.MaxTableRows;
             var stages = new StageRun(query.Plan, maxRows, from: null, pace);
-            scan(WithoutExceptions(query.Filter, inputs), query.Plan, stages);
+            scan(WithoutExceptions(query.Filter, inputs), query.Plan, stages, range);
             var rows = stages.Finish();
             if (rows.Following is not null) return ScheduledResult.Failed(SearchFailure.TooManyRows, $"the limit is {maxRows}");
             var result = Schedule.Into is { } table ? ToTable(table, query, rows.Sorted) : ToAlarmRows(query, rows.Sorted);

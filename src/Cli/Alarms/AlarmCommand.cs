@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
+using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -30,7 +31,8 @@ internal static class AlarmCommand
     /// <summary>Returns an alarm as one line: last event time, severity, rule, key, count, id.</summary>
     public static string Line(AlarmInfo alarm) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{alarm.Last} {alarm.Severity} {alarm.Rule} {Key(alarm)} count={alarm.Count} {alarm.Id}");
+        $"{alarm.Last} {alarm.Severity} {alarm.Rule} {Key(alarm)} count={alarm.Count} {alarm.Id}")
+        + TimingWording.SuffixOf(alarm.Timing);
 
     private static Command CreateList()
     {
@@ -115,14 +117,22 @@ internal static class AlarmCommand
         key       {Key(alarm)}{(alarm.Target is var (field, value) ? $"\ntarget    {field}={Output.Printable(value)}" : "")}
         edge      {EdgeOf(alarm)}{(alarm.Replayed ? ", from replayed logs" : "")}
         first     {alarm.First}
-        last      {alarm.Last}
+        last      {alarm.Last}{TimingOf(alarm)}
         count     {alarm.Count}
         incident  {(alarm.Process is { IsWithdrawn: true } ? "none" : $"massif incident show {IncidentOf(alarm, tenant)}")}
         """);
 
+    private static string TimingOf(AlarmInfo alarm)
+    {
+        var timing = alarm.Timing;
+        var late = timing.LateSeconds > 0 ? $"\nlate      by {TimingWording.DelayOf(timing)}, reported at {alarm.Reported}" : "";
+        if (timing.IsOver && !alarm.Replayed) late += $"\n          {TimingWording.NoReaction}";
+        return TimingWording.WithdrawalOf(timing) is { } reason ? $"{late}\nwithdrawn {reason}" : late;
+    }
+
     private static string IncidentOf(AlarmInfo alarm, string tenant) => DomainTenant.Qualify(tenant, (alarm.Incident ?? alarm.Id)[..8]);
 
-    private static void DescribeFinding(TextWriter output, Cep.ProcessFinding finding)
+    private static void DescribeFinding(TextWriter output, ProcessFinding finding)
     {
         output.WriteLine($"finding   {ProcessWording.Of(finding)}\n          {ProcessWording.MeaningOf(finding)}");
         if (finding.Goal.Length > 0) output.WriteLine($"goal      {Output.Printable(finding.Goal)}");

@@ -28,7 +28,7 @@ internal sealed class AlarmListing(ParseResult parse, string[]? severities, Alar
         var now = TimeProvider.System.GetUtcNow();
         var wanted = tenants
             .SelectMany(tenant => tenant.List.Alarms.Where(IsWanted).Select(one => new Row(tenant, one, tenant.Work.StateOf(one.Id, now))))
-            .OrderBy(row => row.Alarm.Last, StringComparer.Ordinal).ToList();
+            .OrderBy(row => row.Alarm.Reported, StringComparer.Ordinal).ToList();
         var shown = wanted.FindAll(row => withClosed || row.State is AlarmState.Open or AlarmState.Acknowledged);
         if (asCases) shown.ForEach(PrintCase);
         else if (asJson) shown.ForEach(PrintJson);
@@ -70,7 +70,7 @@ internal sealed class AlarmListing(ParseResult parse, string[]? severities, Alar
     private static string With(string json, string name, string word) => $"{json[..^1]},\"{name}\":\"{word}\"}}";
 
     private bool IsWanted(AlarmInfo alarm) => AlarmChoice.Fits(severities, alarm.Severity) && about?.Holds(alarm) != false
-        && _range.Has(TimeOf(alarm.First), TimeOf(alarm.Last));
+        && (_range.Has(TimeOf(alarm.First), TimeOf(alarm.Last)) || _range.Has(TimeOf(alarm.Reported)));
 
     private string WithTenant(string json, Row row) => _isOfAll ? With(json, "tenant", row.Tenant.Name) : json;
 
@@ -98,7 +98,8 @@ internal sealed class AlarmListing(ParseResult parse, string[]? severities, Alar
                 new(alarm.Severity, Output.ColourOf(alarm.Severity)),
                 row.StateName,
                 row.Case?.Assignee ?? "",
-                Output.RuleName(alarm.Rule, alarm.Title) + (alarm.Lists == "" ? "" : $" ({alarm.Lists})"),
+                Output.RuleName(alarm.Rule, alarm.Title) + (alarm.Lists == "" ? "" : $" ({alarm.Lists})")
+                    + Cep.TimingWording.SuffixOf(alarm.Timing),
                 AlarmCommand.Key(alarm),
                 alarm.Count.ToString(CultureInfo.InvariantCulture),
                 AlarmCommand.EdgeOf(alarm),

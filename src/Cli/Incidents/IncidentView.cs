@@ -41,7 +41,7 @@ internal static partial class IncidentView
                 string.Join(", ", assignees),
                 Time(incident.Last),
                 Text(incident.Alarms.Count),
-                incident.Title,
+                incident.Title + TimingWording.SuffixOf(incident.Delay),
                 isOfAll ? DomainTenant.Qualify(known.Tenant, incident.Id) : incident.Id);
         }
 
@@ -83,7 +83,7 @@ internal static partial class IncidentView
                 Time(alarm.Last),
                 new(severity, Output.ColourOf(severity)),
                 Output.StateOf(known.Work, known.Work.StateOf(alarm.Id, now)),
-                Output.RuleName(alarm.Rule, alarm.Title),
+                Output.RuleName(alarm.Rule, alarm.Title) + TimingWording.SuffixOf(alarm.Timing),
                 string.Join(' ', alarm.Key.Select(field => $"{field.Field}={field.Value}")),
                 Text(alarm.Count),
                 alarm.Id);
@@ -191,6 +191,8 @@ internal static partial class IncidentView
         key = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
         first = Time(alarm.First),
         last = Time(alarm.Last),
+        late_seconds = alarm.Timing.LateSeconds > 0 ? alarm.Timing.LateSeconds : default(long?),
+        withdrawn = TimingWording.WordOf(alarm.Timing.Withdrawal),
         count = alarm.Count,
         target = alarm.Target is var (name, value) ? new { field = name, value } : null,
         verdict = work.Triage.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,

@@ -61,6 +61,12 @@ public sealed record AlarmInfo
     /// <summary>Gets whether the events were replayed from old log files.</summary>
     public bool Replayed { get; init; }
 
+    /// <inheritdoc cref="Alarm.Timing"/>
+    public AlarmTiming Timing { get; init; }
+
+    /// <summary>Gets when the rules got the last event, RFC 3339. It differs from <see cref="Last"/> if the alarm is late.</summary>
+    public string Reported => Timing.LateSeconds == 0 ? Last : Rfc3339.ToString(Timing.ReportedAt(TimeOf(Last)));
+
     /// <summary>Gets the event time of the first event, RFC 3339.</summary>
     public required string First { get; init; }
 
@@ -115,6 +121,9 @@ public sealed record AlarmInfo
                 : null,
             Lists = string.Join(", ", alarm.Lists ?? []),
             Replayed = alarm.Replayed,
+            Timing = new(
+                alarm.LateSeconds ?? 0,
+                Enum.GetValues<AlarmWithdrawal>().FirstOrDefault(one => TimingWording.WordOf(one) == alarm.Withdrawn)),
             First = alarm.First,
             Last = alarm.Last,
             Closes = alarm.Closes,

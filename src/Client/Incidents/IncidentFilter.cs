@@ -31,6 +31,8 @@ public sealed record IncidentFilter
     {
         var isOwned = Owner is null || (Owner == Nobody ? info.Assignees.Count == 0 : info.Assignees.Contains(Owner));
         var isInRange = TimeOf(info.Incident.Last) >= Since && TimeOf(info.Incident.First) < Until;
+        isInRange = isInRange || info.Incident.Alarms.Any(alarm =>
+            alarm.Timing.LateSeconds > 0 && TimeOf(alarm.Timing.ReportedAt(alarm.Last)) is var time && time >= Since && time < Until);
         return isOwned && isInRange && About?.Holds(info.Incident) != false;
     }
 

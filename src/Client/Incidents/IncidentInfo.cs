@@ -83,6 +83,7 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
             Account = AlarmRoles.EnteredAccountOf(severity, key, alarm.Related),
             Incident = alarm.Incident,
             Links = alarm.Links,
+            Timing = alarm.Timing,
         };
     }
 }

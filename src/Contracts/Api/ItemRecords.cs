@@ -30,6 +30,8 @@ public sealed record EventRecord;
 /// <param name="Moves">How often this revision has changed its incident or links, if it has. Each change lists it again.</param>
 /// <param name="Related">Further addresses, hosts and accounts of the event that raised it.</param>
 /// <param name="Links">The other names and addresses that its entities had.</param>
+/// <param name="LateSeconds">How long after <c>last</c> the rules got that event. Absent below two minutes.</param>
+/// <param name="Withdrawn"><c>merged</c> or <c>refuted</c>, if late events have withdrawn the alarm.</param>
 public sealed record AlarmRecord(
     string Id,
     int Revision,
@@ -55,7 +57,9 @@ public sealed record AlarmRecord(
     string? Incident = null,
     int? Moves = null,
     OrderedDictionary<string, string>? Related = null,
-    IReadOnlyList<AlarmLink>? Links = null);
+    IReadOnlyList<AlarmLink>? Links = null,
+    long? LateSeconds = null,
+    string? Withdrawn = null);
 
 /// <summary>An address that a host or an account had, or from which it logged in.</summary>
 /// <param name="Name">The host or account.</param>

@@ -117,6 +117,8 @@ public static class ChangeWording
         "cause.fired_again" => "the rule fired again",
         "cause.outage_ended" => "the outage has ended",
         "cause.time_reset" => "agreed time was reset",
+        "cause.alarm_merged" => "late events have merged it into another alarm",
+        "cause.alarm_refuted" => "late events have refuted it",
         "cause.longer_block" => $"command {c["command"]} blocks it for longer",
         "cause.longer_detail" => $"command {c["command"]} keeps it on for longer",
         "cause.allowed" => "an allow command covers it",

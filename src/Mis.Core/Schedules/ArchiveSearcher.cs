@@ -66,7 +66,7 @@ internal sealed class ArchiveSearcher(
         if (find is null) return Coverage.NoArchive;
         if (find() is not { } archive || archive.Range.Last < run.End || findScheduler() is null) return Coverage.Behind;
         if (!HidesErased()) return Coverage.Behind;
-        return listGaps().Any(gap => Touches(gap, run)) ? Coverage.Gap : Coverage.Complete;
+        return listGaps().Any(gap => Touches(gap, run, run.Since)) ? Coverage.Gap : Coverage.Complete;
     }
 
     public async Task<ScheduledResult?> SearchAsync(PendingRun run, CancellationToken cancel)
@@ -87,11 +87,11 @@ internal sealed class ArchiveSearcher(
     }
 
     // A gap is recorded after its events have arrived, so an older one has none of this range.
-    private static bool Touches(ArchiveGap gap, PendingRun run) => gap.Events != 0 && gap.First <= run.End
-        && (gap.Last > run.Inputs?.NewAfter || (gap.Time - DateTimeOffset.UnixEpoch).Ticks >= run.Since / TimeSpan.NanosecondsPerTick);
+    private static bool Touches(ArchiveGap gap, PendingRun run, long since) => gap.Events != 0 && gap.First <= run.End
+        && (gap.Last > run.Inputs?.NewAfter || (gap.Time - DateTimeOffset.UnixEpoch).Ticks >= since / TimeSpan.NanosecondsPerTick);
 
-    /// <summary>Limits each channel to the run's range, and to the time that it is kept. Cores delete at different moments.</summary>
-    private static IEnumerable<SearchQuestion> WithinRetention(SearchQuestion question, ArchiveOptions options, PendingRun run)
+    /// <summary>Limits each channel to a range, and to the time that it is kept. Cores delete at different moments.</summary>
+    private static IEnumerable<SearchQuestion> WithinRetention(SearchQuestion question, ArchiveOptions options, long since, long now)
     {
         var sharedSince = SinceFor(options.Days);
         var sharedFirsts = new Dictionary<string, ulong>(question.Channels);
@@ -107,26 +107,32 @@ internal sealed class ArchiveSearcher(
         long SinceFor(int days)
         {
             var hours = (days * 24L) - 1; // An hour is longer than any run.
-            return hours * 3_600 >= run.Search.Schedule.OverSeconds ? run.Since : run.Inputs!.Context.Now!.Value - (hours * Hour);
+            return hours > (now - since) / Hour ? since : now - (hours * Hour);
         }
     }
 
-    private static ScheduledResult Search(EventArchive archive, PendingRun run, ISearchTurn turn, CancellationToken cancel)
+    private ScheduledResult Search(EventArchive archive, PendingRun run, ISearchTurn turn, CancellationToken cancel)
     {
         var calls = 0;
         var isSmall = true;
         return run.Search.Run(run.Inputs!, Scan, Pace);
 
-        // J1: What has arrived since the last run is searched whatever its time is, so that late events are not missed.
-        void Scan(EventFilter? condition, StagePlan plan, StageRun stages)
+        void Scan(EventFilter? condition, StagePlan plan, StageRun stages, RunRange period)
         {
             var range = archive.Range;
             var newAfter = run.Inputs!.NewAfter;
             // An archive that begins later refuses this question, so the core abstains (J2).
             var arrived = new SearchQuestion(newAfter + 1, run.End) { Where = condition, Stages = plan, Turn = turn };
+            arrived = period.IsByArrival
+                ? arrived with { Clock = EventClock.Arrival }
+                : arrived with { Clock = EventClock.Own, Since = period.Since, Until = period.Until };
             if (run.End > newAfter) archive.Scan(arrived with { Expired = ExpiredRanges.None }, stages, cancel);
+            if (period.IsOnlyNew) return;
+            if (period.Since < run.Since && listGaps().Any(gap => Touches(gap, run, period.Since)))
+                throw new IOException("The archive has a gap in an earlier period.");
             var earlier = (arrived with { First = range.First, Channels = range.Channels }).Between(1, newAfter);
-            foreach (var part in WithinRetention(earlier, archive.Options, run)) archive.Scan(part, stages, cancel);
+            foreach (var part in WithinRetention(earlier, archive.Options, period.Since, run.Inputs.Context.Now!.Value))
+                archive.Scan(part, stages, cancel);
         }
 
         void Pace(long bytes)

@@ -83,7 +83,7 @@ internal sealed class CefFormat : IOutputFormat
         pairs.Add("start"u8, Scales.Milliseconds(alarm.First));
         pairs.Add("end"u8, Scales.Milliseconds(alarm.Last));
         pairs.Add("cat"u8, "alarm"u8);
-        if (Descriptions.IsWithdrawn(alarm)) pairs.Add("act"u8, Descriptions.Withdrawal);
+        if (Descriptions.IsWithdrawn(alarm)) pairs.Add("act"u8, Descriptions.WithdrawalOf(alarm));
         foreach (var (field, value) in alarm.Key)
         {
             if (field == "source.ip" && IpAddress.TryParse(value, out var source)) AddAddress(ref pairs, EventField.SourceAddress, source);

@@ -13,11 +13,11 @@ internal static class Descriptions
     /// <summary>Longest text form of an event's id in bytes: a name of 40, three numbers of at most 20, three slashes.</summary>
     public const int EventIdBytesMax = 103;
 
-    /// <summary>The action of an alarm revision that withdraws a prediction.</summary>
-    public const string Withdrawal = "prediction-withdrawn";
+    /// <summary>Returns the action of a revision that <see cref="IsWithdrawn"/>.</summary>
+    public static string WithdrawalOf(Alarm alarm) => alarm.Timing.IsVoid ? "alarm-withdrawn" : "prediction-withdrawn";
 
-    /// <summary>Returns whether this revision withdraws a prediction.</summary>
-    public static bool IsWithdrawn(Alarm alarm) => alarm.Process is { IsWithdrawn: true };
+    /// <summary>Returns whether this revision withdraws a prediction, or closes an alarm because of late events.</summary>
+    public static bool IsWithdrawn(Alarm alarm) => alarm.Process is { IsWithdrawn: true } || alarm.Timing.IsVoid;
 
     /// <summary>Returns the title with the indicator lists that matched, marked if the alarm is withdrawn.</summary>
     public static string TitleOf(Alarm alarm) => (IsWithdrawn(alarm) ? $"Withdrawn: {alarm.Title}" : alarm.Title) + ListsOf(alarm);

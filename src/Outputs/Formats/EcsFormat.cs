@@ -42,7 +42,7 @@ internal sealed class EcsFormat : JsonFormat
         json.WriteString("rule.name", alarm.Title);
         if (alarm.Author.Length > 0) WriteList(json, "rule.author", [alarm.Author]);
         json.WriteString("message", Descriptions.TitleOf(alarm));
-        if (Descriptions.IsWithdrawn(alarm)) json.WriteString("event.action", Descriptions.Withdrawal);
+        if (Descriptions.IsWithdrawn(alarm)) json.WriteString("event.action", Descriptions.WithdrawalOf(alarm));
         json.WriteNumber("event.severity", EcsAlarm.SeverityOf(alarm));
         foreach (var (field, value) in EcsAlarm.EntitiesOf(alarm)) json.WriteString(field, value);
         if (EcsAlarm.TechniquesOf(alarm) is [_, ..] techniques)

@@ -60,7 +60,7 @@ internal sealed class LeefFormat : IOutputFormat
         BeginRecord(destination, alarm.RuleId);
         var pairs = BeginPairs(destination, Scales.SyslogOf(alarm.Severity), Descriptions.IdOf(alarm), alarm.Last);
         pairs.Add("cat"u8, "alarm"u8);
-        if (Descriptions.IsWithdrawn(alarm)) pairs.Add("action"u8, Descriptions.Withdrawal);
+        if (Descriptions.IsWithdrawn(alarm)) pairs.Add("action"u8, Descriptions.WithdrawalOf(alarm));
         foreach (var (field, value) in alarm.Key)
         {
             if (field == "source.ip") pairs.Add("src"u8, value);

@@ -77,7 +77,7 @@ internal sealed class OcsfFormat : JsonFormat
         if (activity == Close)
         {
             json.WriteNumber("status_id"u8, 4); // Resolved.
-            json.WriteString("status_detail"u8, Descriptions.Withdrawal);
+            json.WriteString("status_detail"u8, Descriptions.WithdrawalOf(alarm));
         }
 
         json.WriteBoolean("is_alert"u8, activity != Close);

@@ -55,7 +55,7 @@ internal sealed class OtelFormat : JsonFormat
         WriteAttribute(json, "rule.version", alarm.RuleVersion);
         WriteAttribute(json, "rule.name", alarm.Title);
         if (alarm.Author.Length > 0) WriteAttribute(json, "rule.author", alarm.Author);
-        if (Descriptions.IsWithdrawn(alarm)) WriteAttribute(json, "event.action", Descriptions.Withdrawal);
+        if (Descriptions.IsWithdrawn(alarm)) WriteAttribute(json, "event.action", Descriptions.WithdrawalOf(alarm));
         WriteAttribute(json, "massif.count", alarm.Count);
         foreach (var (field, value) in alarm.Key) WriteAttribute(json, field, value);
         End(json);

@@ -78,6 +78,7 @@ internal static class MessageJson
         json.WriteEndObject();
         json.WriteString("first", Rfc3339.ToString(alarm.First));
         json.WriteString("last", Rfc3339.ToString(alarm.Last));
+        if (alarm.Timing.LateSeconds > 0) json.WriteNumber("late_seconds", alarm.Timing.LateSeconds);
         json.WriteNumber("count", alarm.Count);
         json.WriteEndObject();
     }

@@ -51,13 +51,14 @@ internal sealed class MessageMaker(string output, Uri? console)
         AddFields(text, "Key", KeyParts.DetailsOf(incident.Entities));
         if (edges.Count > 0) Add(text, "Seen by", Listed([.. edges]));
         Add(text, "Since", $"{TimeOf(incident.First)}, last seen {TimeOf(incident.Last)}");
+        AddDelay(text, incident);
         Add(text, "Count", $"{Count(incident.Alarms.Count, "alarm")} so far"); // Alarms share events, so their counts do not add up.
         text.Append("\nWhat happened:\n");
         foreach (var alarm in incident.Worst(AlarmsListedMax))
         {
             var title = SafeText.Of(alarm.Title, TitleMax) + (incident.Alarms.Count > 1 ? DetailsOf(alarm) : "");
-            var credit = SafeText.CreditOf(alarm);
-            text.Append(CultureInfo.InvariantCulture, $"  {TimeOf(alarm.First)}  {title}{CountOf(alarm)}{credit}\n");
+            var (credit, late) = (SafeText.CreditOf(alarm), TimingWording.SuffixOf(alarm.Timing));
+            text.Append(CultureInfo.InvariantCulture, $"  {TimeOf(alarm.First)}  {title}{CountOf(alarm)}{late}{credit}\n");
         }
 
         if (incident.Alarms.Count > AlarmsListedMax)
@@ -72,7 +73,7 @@ internal sealed class MessageMaker(string output, Uri? console)
             text.Append(CultureInfo.InvariantCulture, $"{TimeOf(time)}.{more}\n");
         }
 
-        var subject = $"{severity}: {SafeText.Of(incident.Title)}";
+        var subject = $"{severity}: {SafeText.Of(incident.Title)}{TimingWording.SuffixOf(incident.Delay)}";
         var mark = MarkOf(closedAt) + string.Join('\n', keys);
         if (news == IncidentNews.HasOutage) mark += incident.Alarms.Where(one => BuiltInRule.IsOutage(one.Rule)).MaxBy(one => one.Last)!.Id;
         var message = Make(NotificationKind.Incident, incident.Severity, subject, text, [incident], MissingAlarms.None, mark);
@@ -88,8 +89,9 @@ internal sealed class MessageMaker(string output, Uri? console)
     {
         var severity = incidents.Select(incident => incident.Severity).Append(missing.Severity).Max();
         var text = new StringBuilder();
+        var what = incidents.All(incident => incident.Delay.IsOver) ? "late incident" : "more incident";
         var subject = incidents.Count > 0
-            ? $"{Count(incidents.Count, "more incident")}, highest severity {WordOf(severity)}"
+            ? $"{Count(incidents.Count, what)}, highest severity {WordOf(severity)}"
             : missing.Alarms > 0 ? $"{Count(missing.Alarms, "more alarm")}, highest severity {WordOf(severity)}" : "Alarms may be missing";
         text.Append(CultureInfo.InvariantCulture, $"{subject}\n\n");
         foreach (var group in incidents.GroupBy(incident => incident.Severity).OrderByDescending(group => group.Key))
@@ -98,7 +100,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         if (incidents.Count > 0) text.Append("\nMost severe first:\n");
         foreach (var one in incidents.Take(ListedMax))
         {
-            var title = SafeText.Of(one.Title, TitleMax);
+            var title = SafeText.Of(one.Title, TitleMax) + TimingWording.SuffixOf(one.Delay);
             text.Append(CultureInfo.InvariantCulture, $"  {WordOf(one.Severity)}: {title}, since {TimeOf(one.First)}\n");
             text.Append(CultureInfo.InvariantCulture, $"    massif incident show {one.Id}\n");
         }
@@ -113,9 +115,14 @@ internal sealed class MessageMaker(string output, Uri? console)
             MarkOf(closedAt) + (missing == MissingAlarms.None ? "" : $"{missingDue}"));
     }
 
-    /// <summary>Returns the message that withdraws predictions.</summary>
-    public Notification Withdrawal(IReadOnlyList<IncidentAlarm> alarms) => OfEnded(
-        NotificationKind.Withdrawal, $"WITHDRAWN: {Count(alarms.Count, "prediction")}", "These violations are no longer predicted", alarms);
+    /// <summary>Returns the message that withdraws predictions and late alarms.</summary>
+    public Notification Withdrawal(IReadOnlyList<IncidentAlarm> alarms)
+    {
+        var (what, heading) = alarms.Any(alarm => alarm.Timing.IsWithdrawn)
+            ? ("alarm", "Further events have refuted these alarms")
+            : ("prediction", "These violations are no longer predicted");
+        return OfEnded(NotificationKind.Withdrawal, $"WITHDRAWN: {Count(alarms.Count, what)}", heading, alarms);
+    }
 
     /// <summary>Returns the message that outages have ended.</summary>
     public Notification Recovery(IReadOnlyList<IncidentAlarm> alarms) =>
@@ -165,6 +172,14 @@ internal sealed class MessageMaker(string output, Uri? console)
         {
             Thread = message.Thread,
         };
+    }
+
+    private static void AddDelay(StringBuilder text, Incident incident)
+    {
+        if (incident.Delay.LateSeconds == 0) return;
+        var reported = incident.Alarms.Max(alarm => alarm.Timing.ReportedAt(alarm.Last));
+        var reaction = incident.Delay.IsOver ? $" {TimingWording.NoReaction}" : "";
+        Add(text, "Late", $"by {TimingWording.DelayOf(incident.Delay)}, reported at {TimeOf(reported)}.{reaction}");
     }
 
     private static void AddMissing(StringBuilder text, MissingAlarms missing)

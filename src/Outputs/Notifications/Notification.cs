@@ -8,13 +8,13 @@ internal enum NotificationKind : byte
     /// <summary>One incident.</summary>
     Incident,
 
-    /// <summary>What was too much for the hour before.</summary>
+    /// <summary>What was too much for the hour before, or what a backlog of logs has raised.</summary>
     Summary,
 
     /// <summary>Nothing: somebody wants to see whether messages arrive.</summary>
     Test,
 
-    /// <summary>Predictions that were announced and no longer hold.</summary>
+    /// <summary>Predictions and late alarms that were announced and no longer hold.</summary>
     Withdrawal,
 
     /// <summary>Nodes and agents whose outage has ended.</summary>

@@ -63,6 +63,13 @@ internal sealed class Notifier
             return true;
         }
 
+        if (alarm.Timing.IsWithdrawn)
+        {
+            if (alarm.Timing.Withdrawal == AlarmWithdrawal.Merged) _alarms.Remove(alarm.Id.ToString()); // The other alarm stands for it.
+            else if (alarm.Timing.IsVoid) Withdraw(alarm.Id.ToString(), now, alarm.Timing);
+            return true;
+        }
+
         if (now - made > _settings.AgeMax.Ticks * 100)
         {
             if (alarm.Revision == 1) Miss(_state.Missing.With(alarm.Severity), NextHourEnd(now)); // One line in the next summary.
@@ -84,6 +91,7 @@ internal sealed class Notifier
         Target = alarm.Target,
         Account = AlarmRoles.EnteredAccountOf(alarm.Severity, alarm.Key, alarm.Related),
         Incident = alarm.Incident?.ToString(),
+        Timing = alarm.Timing,
     };
 
     /// <summary>Follows a change of an incident. A source that leaves a flood is announced with its next alarm.</summary>
@@ -126,7 +134,8 @@ internal sealed class Notifier
         var due = now + (_settings.Wait.Ticks * 100);
         if (_alarms.TryGetValue(alarm.Id, out var known))
         {
-            if (alarm.Count == known.Alarm.Count && alarm.Last == known.Alarm.Last) return; // It comes again.
+            if ((alarm.Count, alarm.First, alarm.Last) == (known.Alarm.Count, known.Alarm.First, known.Alarm.Last)) return; // A repeat.
+            if (known.Alarm.Timing.LateSeconds == 0) alarm = alarm with { Timing = default }; // A backdated line must not delay it.
             known = known with { Alarm = alarm, Seen = now, Edges = edges };
             if (known.ClosedUntil is null) known = known with { Due = known.Due ?? due };
             else if (alarm.Last > known.ClosedUntil) known = known with { Due = due, Told = null, ClosedUntil = null };
@@ -244,6 +253,10 @@ internal sealed class Notifier
             return _maker.Summary(due, closedAt, hasMissing ? _state.Missing : MissingAlarms.None, _state.MissingDue);
         }
 
+        var late = due.FindAll(incident => incident.Delay.IsOver);
+        if (late.Count > 1 && (isNewHour || Left(late.Max(incident => incident.Severity)) > 0))
+            return _maker.Summary(late, late.Max(ClosedAt), MissingAlarms.None, 0);
+
         var worst = due.MaxBy(incident => incident.Severity);
         if (worst is not null && (isNewHour || Left(worst.Severity) > 0))
         {
@@ -307,13 +320,14 @@ internal sealed class Notifier
             _alarms[known.Alarm.Id] = known with { ClosedAt = now, ClosedUntil = known.ClosedUntil - (known.ClosedAt - now) };
     }
 
-    private void Withdraw(string id, long now)
+    private void Withdraw(string id, long now, AlarmTiming timing = default)
     {
-        if (_alarms.TryGetValue(id, out var known))
-            _alarms[id] = known with { IsWithdrawn = true, Due = now + (_settings.Wait.Ticks * 100) };
+        if (!_alarms.TryGetValue(id, out var known)) return;
+        var alarm = known.Alarm with { Timing = timing };
+        _alarms[id] = known with { Alarm = alarm, IsWithdrawn = true, Due = now + (_settings.Wait.Ticks * 100) };
     }
 
-    /// <summary>Returns one message for all withdrawn predictions. One that was never announced is just forgotten.</summary>
+    /// <summary>Returns one message for all withdrawn alarms. One that was never announced is just forgotten.</summary>
     private Notification? NextWithdrawal(long now)
     {
         var withdrawn = _alarms.Values.Where(known => known.IsWithdrawn).ToLookup(known => known.Told is not null);
@@ -361,6 +375,7 @@ internal sealed class Notifier
         var floods = _alarms.Values.Where(known => known.ClosedUntil is null).GroupBy(known => FloodOf(known.Alarm))
             .Where(alike => alike.Key is not null && alike.Any(known => known.Told is not null))
             .ToDictionary(alike => alike.Key!, alike => alike.Max(known => known.Arrived) + (_settings.FloodWait.Ticks * 100));
+        var backlogEnd = Backlog.HeldUntil(_alarms.Values, _settings);
         foreach (var incident in JoinAlarms())
         {
             if (!incident.Alarms.Any(alarm => _alarms[alarm.Id].Due is { } time && IsDue(time, now))) continue;
@@ -371,7 +386,9 @@ internal sealed class Notifier
 
         return due;
 
-        long HeldUntil(IncidentAlarm alarm) => Math.Min(floods.GetValueOrDefault(FloodOf(alarm) ?? ""), _alarms[alarm.Id].Arrived + Hour);
+        long HeldUntil(IncidentAlarm alarm) => alarm.Timing.IsOver
+            ? backlogEnd
+            : Math.Min(floods.GetValueOrDefault(FloodOf(alarm) ?? ""), _alarms[alarm.Id].Arrived + Hour);
     }
 
     /// <summary>

@@ -85,7 +85,7 @@ internal sealed record KnownAlarm(IncidentAlarm Alarm, long Seen)
     /// <summary>Gets the time of the last event that does not open it again; null if it is not closed.</summary>
     public long? ClosedUntil { get; init; }
 
-    /// <summary>Gets whether it is a prediction whose withdrawal is still to be announced.</summary>
+    /// <summary>Gets whether its withdrawal is still to be announced.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsWithdrawn { get; init; }
 

@@ -126,8 +126,7 @@ public sealed class StageRun
         slots[StageRow.IndexSlot] = FieldValue.OfTime(minor);
         if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
         foreach (var (slot, read, _) in _scope.Inputs) slots[slot] = read(view, id);
-        if (_scope.Trace is { } trace)
-            slots[trace.EventSlot] = FieldValue.Of(RowOrigin.Of(view, new(place, id), isNew: place.Position > trace.NewAfter));
+        if (_scope.Trace is { } trace) slots[trace.EventSlot] = FieldValue.Of(trace.OriginOf(view, new(place, id)));
         _keptOfEvent.Clear();
         Pass(firstStep: 0);
         for (var i = 0; i < _newestOmissions.Length; i++)

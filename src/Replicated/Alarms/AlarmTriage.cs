@@ -329,6 +329,9 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
 
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
 
+    private static bool IsWithdrawal(AlarmNote note) =>
+        note.Cause?.Code is WithdrawnCause or WithdrawnAlarms.MergedCause or WithdrawnAlarms.RefutedCause;
+
     private bool HasEnded(KeptException one) => !one.Exception.HoldsAt(_now);
 
     private bool IsOld(KeptException one) => one.Exception.Until + AlarmException.KeptAfterEnd <= _now;
@@ -363,7 +366,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
             Remove(old);
             Tell(old);
             // Without its case, a closed alarm or a withdrawn prediction would be open again.
-            var isWithdrawn = old.Value.Notes.Any(one => one.Cause?.Code == WithdrawnCause);
+            var isWithdrawn = old.Value.Notes.Any(IsWithdrawal);
             var isClosed = _evictsClosed && old.Value.State == AlarmState.Closed;
             if ((isClosed || isWithdrawn) && AlarmId.TryParse(old.Value.Alarm, out var id)) Store.Remove(id);
             if (isClosed && !isWithdrawn && !(_evictedUntil > old.Value.Since)) _evictedUntil = old.Value.Since;
@@ -397,7 +400,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         var kept = new KeptTriage(next, json, new(stored));
         _byAlarm.Add(next.Alarm, kept);
         _byChange.Add(next.Change, kept);
-        if (next.Notes is [{ Cause.Code: WithdrawnCause }]) _withdrawn.Add(next.Change);
+        if (next.Notes is [var only] && IsWithdrawal(only)) _withdrawn.Add(next.Change);
         _bytes += kept.Json.Length;
         Tell(kept);
     }

@@ -73,7 +73,7 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     /// <remarks>Who attacked in an old log does not attack now, so replayed events are only simulated.</remarks>
     public ReactionOrder? OrderOf(Alarm alarm)
     {
-        if (alarm.Process is { Kind: not ProcessFindingKind.Violated }) return null;
+        if (!alarm.CanReact || alarm.Process is { Kind: not ProcessFindingKind.Violated }) return null;
         if (!_byRule.TryGetValue(alarm.RuleId, out var known) || alarm.Count < known.Reaction.AtLeast) return null;
         var reaction = known.Reaction;
         var target = reaction.Detail ?? reaction.Collect ?? TargetOf(alarm.RuleId, alarm.Key, alarm.Count)?.ToString();

@@ -305,6 +305,12 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void OnAlarm(Alarm alarm, RaisingEvent? raising)
     {
+        if (alarm.Timing.IsWithdrawn)
+        {
+            if (Store.Has(alarm.Id)) WithdrawnAlarms.Take(AsStored(alarm), _triage, _inTime.Agreed, last => _raised?.Invoke(last, Rules));
+            return;
+        }
+
         if (alarm is { Process: not null, Revision: > 1 })
         {
             Settle(alarm);
@@ -403,13 +409,18 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private void Settle(Alarm alarm)
     {
         var (isStored, isWithdrawn) = (Store.Has(alarm.Id), alarm.Process!.IsWithdrawn);
-        alarm = alarm.WithTarget(Store.TargetOf(alarm.Id)).WithLists(Store.ListsOf(alarm.Id));
-        alarm = Incidents?.Continue(alarm) ?? alarm;
+        alarm = AsStored(alarm);
         // A prediction that the store has dropped may still have effects that its withdrawal must end.
         if (isStored ? !Store.Add(alarm) : !isWithdrawn || IsSuppressed(alarm)) return;
         if (isStored && isWithdrawn) _triage.Withdraw(alarm.Id, _inTime.Agreed);
         _alarmsDropped.Value = Store.Dropped;
         _raised?.Invoke(alarm, Rules);
+    }
+
+    private Alarm AsStored(Alarm alarm)
+    {
+        alarm = alarm.WithTarget(Store.TargetOf(alarm.Id)).WithLists(Store.ListsOf(alarm.Id));
+        return Incidents?.Continue(alarm) ?? alarm;
     }
 
     /// <summary>An event counts as at most so late, so that an edge with a wrong clock cannot suppress alarms.</summary>

@@ -31,6 +31,7 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
             return;
         }
 
+        if (!alarm.CanReact) return;
         if (IsClosed(id)) return;
         foreach (var context in Triggers.Match(alarm))
         {

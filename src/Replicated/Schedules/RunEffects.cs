@@ -6,6 +6,7 @@ using Massif.Domain;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Tables;
 using Massif.Telemetry;
+using static System.FormattableString;
 
 namespace Massif.Replicated.Schedules;
 
@@ -25,6 +26,7 @@ internal sealed class RunEffects(
     private readonly ImmutableArray<string> _channels = [.. domain.Channels.Select(channel => channel.Name)];
     private readonly Counters.Counter _confirmed = counters.Of("massif_scheduled_runs_total{outcome=\"confirmed\"}");
     private readonly Counters.Counter _failed = counters.Of("massif_scheduled_runs_total{outcome=\"failed\"}");
+    private readonly Counters.Counter _tooLate = counters.Of("massif_rule_events_too_late_total");
 
     /// <summary>Ends the open run of a rule with the result that f + 1 cores have posted.</summary>
     public RuleRuns Confirm(RuleRuns rule, ScheduledSearch search, byte[] bytes, long now)
@@ -36,12 +38,16 @@ internal sealed class RunEffects(
             return Fail(rule, search, SearchFailure.InvalidTable, error, now);
 
         var alarms = ScheduledAlarms.Read(rule.Alarms);
-        var raised = alarms.Take(search, result, time, _channels);
+        var raised = alarms.Take(search, result, time, _channels, isByArrival: !domain.Has(Feature.EventTimes));
         // A row without events may come from old logs, so it must not cause a block through a rule that counts it.
         var countsUntraced = raised.Any(one => one.Alarm.Events.IsEmpty) && !LeadsToBlocks(rule.Id);
         foreach (var one in raised) correlation.OnScheduledAlarm(one, isCounted: countsUntraced || !one.Alarm.Events.IsEmpty);
         _confirmed.Add();
-        var remark = result.IsUntraced ? "its alarms list no events, because tracing them exceeded the memory limit" : null;
+        _tooLate.Add(result.TooLate);
+        var remark = result.IsUntraced ? "its alarms list no events, because tracing them exceeded the memory limit"
+            : result.Unsearched > 0 ? Invariant($"periods or rows of late events were left out at a limit: {result.Unsearched}")
+            : result.TooLate > 0 ? Invariant($"events that were more than a day late were left out: {result.TooLate}")
+            : null;
         var run = new ScheduleRun(RunSources.TimeOf(time), RunOutcome.Confirmed, result.Count, raised.Count, result.Skipped, remark);
         return End(rule, run) with { Alarms = alarms.ToBytes() };
     }

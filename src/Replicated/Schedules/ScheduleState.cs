@@ -93,7 +93,7 @@ internal sealed record CastVote(uint Epoch, string Core, string? Part, SearchFai
 /// <param name="Search">The rule.</param>
 /// <param name="Inputs">What it reads besides events; null if this core no longer has that.</param>
 /// <param name="End">The last position of the feed that it searches.</param>
-/// <param name="Since">The time from which it searches the positions up to <see cref="RunInputs.NewAfter"/>.</param>
+/// <param name="Since">The start of its range. Late events can add earlier ones.</param>
 /// <param name="Confirmed">How many bytes of the result f + 1 cores have confirmed.</param>
 /// <param name="Hash">The hash of that result; null before its first part.</param>
 public sealed record PendingRun(long Number, ScheduledSearch Search, RunInputs? Inputs, ulong End, long Since, int Confirmed, string? Hash)

@@ -17,6 +17,7 @@ public sealed class AlarmEntry
         SourceHash = Source?.Value.GetHashCode(StringComparison.Ordinal) ?? 0;
         Severity = Enum.TryParse<AlarmSeverity>(alarm.Severity, ignoreCase: true, out var severity) ? severity : AlarmSeverity.Medium;
         Last = Text.TryTime(alarm.Last, out var last) ? last : DateTimeOffset.UnixEpoch;
+        Reported = alarm.Timing.LateSeconds > 0 && Text.TryTime(alarm.Reported, out var reported) ? reported : Last;
     }
 
     /// <summary>Gets the alarm.</summary>
@@ -45,4 +46,7 @@ public sealed class AlarmEntry
 
     /// <summary>Gets the time of the last event.</summary>
     public DateTimeOffset Last { get; }
+
+    /// <summary>Gets when the rules got that event.</summary>
+    public DateTimeOffset Reported { get; }
 }

@@ -48,6 +48,9 @@ public sealed class AlarmGroup
     /// <summary>Gets the time of the last event.</summary>
     public DateTimeOffset Last { get; private set; }
 
+    /// <summary>Gets when the rules last got an event. Lists are sorted by it, so that a late alarm is on top.</summary>
+    public DateTimeOffset Reported { get; private set; }
+
     /// <summary>Gets the number of distinct rules.</summary>
     public int Rules => _rules ??= CountDistinct(one => one.Rule);
 
@@ -91,7 +94,8 @@ public sealed class AlarmGroup
     {
         _alarms.Add(one);
         if (one.Last > Last) Last = one.Last;
-        if (one.Severity > Lead.Severity || (one.Severity == Lead.Severity && one.Last >= Lead.Last)) Lead = one;
+        if (one.Reported > Reported) Reported = one.Reported;
+        if (one.Severity > Lead.Severity || (one.Severity == Lead.Severity && one.Reported >= Lead.Reported)) Lead = one;
         return this;
     }
 

@@ -62,7 +62,7 @@ internal sealed class AlarmIndex
         lock (_gate) return [.. ids.Select(id => _byId.GetValueOrDefault(id)).OfType<AlarmEntry>()];
     }
 
-    /// <summary>Returns how many alarms had their last event in the minutes from one time until before another.</summary>
+    /// <summary>Returns how many alarms were last reported in the minutes from one time until before another.</summary>
     public int CountIn(DateTimeOffset since, DateTimeOffset until)
     {
         lock (_gate) return _times.Between(since, until);
@@ -89,7 +89,7 @@ internal sealed class AlarmIndex
     {
         _entries = null;
         _version++;
-        _times.Add(entry.Last, number);
-        if (entry.Severity >= AlarmSeverity.High) _serious.Add(entry.Last, number);
+        _times.Add(entry.Reported, number);
+        if (entry.Severity >= AlarmSeverity.High) _serious.Add(entry.Reported, number);
     }
 }

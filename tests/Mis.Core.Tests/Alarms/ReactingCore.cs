@@ -77,6 +77,13 @@ internal sealed class ReactingCore : IDisposable
         Cut(second + count + 3);
     }
 
+    /// <summary>Failed logins of earlier seconds come at a later one, and the next cuts handle them.</summary>
+    public void LateLogins(long arrival, long second, int count)
+    {
+        Cut(arrival, FakeReplica.Logins(second, count, "203.0.113.9"), StreamClass.Bulk);
+        Cut(arrival + 3);
+    }
+
     /// <summary>An edge reports what became of a command.</summary>
     public void Report(long second, string command, CommandOutcome outcome)
     {

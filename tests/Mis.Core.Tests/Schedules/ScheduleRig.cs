@@ -79,7 +79,9 @@ internal sealed class ScheduleRig : IDisposable
     }
 
     /// <summary>Sends one event for each user. An empty name is an event without one.</summary>
-    public void Send(IEnumerable<string> users, string host = "web-1", string? channel = null, long ageSeconds = 0, bool isReplayed = false)
+    public void Send(
+        IEnumerable<string> users, string host = "web-1", string? channel = null, long ageSeconds = 0, bool isReplayed = false,
+        long lateSeconds = 0)
     {
         foreach (var chunk in users.Chunk(1_000))
         {
@@ -89,6 +91,7 @@ internal sealed class ScheduleRig : IDisposable
             {
                 draft.Reset("login failed"u8.ToArray());
                 draft.TimeObserved = Now - (ageSeconds * Second);
+                if (lateSeconds > 0) draft.Time = draft.TimeObserved - (lateSeconds * Second);
                 draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(host));
                 if (user.Length > 0) draft.SetText(EventField.UserName, Encoding.UTF8.GetBytes(user));
                 if (isReplayed) draft.Flags |= EventFlags.Replayed;

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Cep.Schedules;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Query;
@@ -202,9 +203,9 @@ public sealed class ScheduledAlarmTests : IDisposable
         Assert.Equal("r", Assert.Single(_rig.Alarms).RuleId);
         Assert.Contains("alarms list no events", _rig.LastRun()!.Describe(), StringComparison.Ordinal);
 
-        void Scan(EventFilter? condition, StagePlan plan, StageRun stages)
+        void Scan(EventFilter? condition, StagePlan plan, StageRun stages, RunRange range)
         {
-            if (++scans > 1) throw new StageException("too many groups");
+            if (!range.IsOnlyNew && ++scans > 1) throw new StageException("too many groups");
         }
     }
 

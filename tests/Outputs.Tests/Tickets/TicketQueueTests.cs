@@ -21,6 +21,19 @@ public sealed class TicketQueueTests
     }
 
     [Fact]
+    public async Task Late_alarms_open_tickets_without_using_up_the_limit_of_live_ones()
+    {
+        await using var it = await TicketRig.StartAsync("jira", ", per_hour: 1");
+        var (late, refuted) = (new AlarmTiming(86_400), it.Raise("refuted"));
+        await it.WriteAsync(it.Of(refuted.WithTiming(late)), it.Of(refuted.WithTiming(late with { Withdrawal = AlarmWithdrawal.Refuted })));
+        await it.WriteAsync(it.Of(it.Raise("old").WithTiming(late)), it.Of(it.Raise("older").WithTiming(late)));
+        Assert.Equal("per_hour is reached; tickets waiting: 1", await it.RunAsync());
+        await it.WriteAsync(it.Of(it.Raise("live")));
+        await it.RunAsync();
+        Assert.Equal(2, it.Tickets.Count);
+    }
+
+    [Fact]
     public async Task An_erased_note_is_not_sent()
     {
         await using var it = await TicketRig.StartAsync("jira");

@@ -68,16 +68,17 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         foreach (var rule in _rules)
         {
             var indexes = new List<int>();
-            var latest = long.MinValue;
+            var (earliest, latest) = (long.MaxValue, long.MinValue);
             var index = 0;
             for (var next = events.GetEnumerator(); next.MoveNext(); index++)
             {
                 if (rule.Search.FixedFilter?.Holds(next.Current) == false) continue;
                 indexes.Add(index);
-                latest = Math.Max(latest, next.Current.ArrivalTime);
+                var time = IsExact ? next.Current.EventTime : next.Current.ArrivalTime;
+                (earliest, latest) = (Math.Min(earliest, time), Math.Max(latest, time));
             }
 
-            if (indexes.Count > 0) rule.Retain(new(_position, edge, seq, copy ??= batch.ToArray(), indexes, latest));
+            if (indexes.Count > 0) rule.Retain(new(_position, edge, seq, copy ??= batch.ToArray(), indexes, earliest, latest));
         }
     }
 
@@ -114,16 +115,18 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
 
     private void Run(ReplayedRule rule, long time)
     {
-        var since = time - (rule.Search.Schedule.OverSeconds * Second);
+        var since = time - Math.Max(rule.Search.Schedule.OverSeconds * Second, rule.Period);
         var newAfter = IsPeriodic ? rule.Cursor : _position;
         rule.DropBefore(since, newAfter);
         var missing = rule.Search.Lookups.FirstOrDefault(name =>
             !Tables.Any(table => table.Name == name) && !rules.Indicators.Any(list => list.Name == name));
         if (rule.Batches.Count > 0) rule.MissingTable = missing;
         var context = new StageContext(time) { IsExact = IsExact, Lists = rules.Indicators, Tables = missing is null ? Tables : null };
-        var result = rule.Search.Run(new(context, newAfter), (where, _, stages) => rule.Scan(since, newAfter, where, stages), _ => { });
+        var result = rule.Search.Run(
+            new(context, newAfter), (where, _, stages, range) => rule.Scan(range, newAfter, where, stages), _ => { });
         rule.Cursor = _position;
         rule.HasSkipped |= result.Skipped > 0;
+        rule.IsThinned |= result.Unsearched > 0;
         if (result.Failure is not null)
         {
             rule.Failure ??= result;
@@ -131,10 +134,12 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         }
 
         if (result.Table is { } filled) Tables = Tables.RemoveAll(table => table.Name == filled.Name).Add(filled);
-        foreach (var (alarm, _) in rule.Alarms.Take(rule.Search, result, time, [EventChannel.DefaultName])) raised(alarm, time);
+        foreach (var (alarm, _) in rule.Alarms.Take(rule.Search, result, time, [EventChannel.DefaultName], isByArrival: !IsExact))
+            raised(alarm, time);
     }
 
-    private sealed record RetainedBatch(ulong Position, string Edge, ulong Seq, byte[] Bytes, List<int> Indexes, long Latest);
+    private sealed record RetainedBatch(
+        ulong Position, string Edge, ulong Seq, byte[] Bytes, List<int> Indexes, long Earliest, long Latest);
 
     private sealed class ReplayedRule(ScheduledSearch search)
     {
@@ -183,11 +188,14 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
                 _bytes -= Batches.Dequeue().Bytes.Length;
         }
 
-        public void Scan(long since, ulong newAfter, EventFilter? where, StageRun stages)
+        public void Scan(RunRange range, ulong newAfter, EventFilter? where, StageRun stages)
         {
-            Reads += ReadsPerRun;
+            Reads += range.IsOnlyNew ? 0 : ReadsPerRun;
             foreach (var batch in Batches)
             {
+                var isNew = batch.Position > newAfter;
+                var since = range.IsByArrival && isNew ? long.MinValue : range.Since;
+                if ((range.IsOnlyNew && !isNew) || batch.Latest < since || batch.Earliest >= range.Until) continue;
                 if (!BatchReader.TryOpenStart(batch.Bytes, out var events)) continue;
                 Reads += batch.Indexes.Count;
                 var next = events.GetEnumerator();
@@ -196,7 +204,8 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
                 {
                     for (; reached < index; reached++) next.MoveNext();
                     var view = next.Current;
-                    if ((view.ArrivalTime >= since || batch.Position > newAfter) && where?.Holds(view) != false)
+                    var time = range.IsByArrival ? view.ArrivalTime : view.EventTime;
+                    if (time >= since && time < range.Until && where?.Holds(view) != false)
                         stages.Add(view, new(batch.Position, index), new(batch.Edge, 1, batch.Seq, index));
                 }
             }

@@ -27,7 +27,7 @@ internal sealed record IdmefAlert(string Id, string Classification, long Time, i
 
     public bool IsAlarm { get; init; }
 
-    public bool IsWithdrawn { get; init; }
+    public string? Withdrawal { get; init; }
 
     public static IdmefAlert Of(Alarm alarm)
     {
@@ -43,7 +43,7 @@ internal sealed record IdmefAlert(string Id, string Classification, long Time, i
             Techniques = [.. techniques.Select(id => (id, $"https://attack.mitre.org/techniques/{id.Replace('.', '/')}/"))],
             Replaces = alarm.Revision switch { 1 => [], 2 => [first], _ => [first, $"{first}/{alarm.Revision - 1}"] },
             IsAlarm = true,
-            IsWithdrawn = isWithdrawn,
+            Withdrawal = isWithdrawn ? Descriptions.WithdrawalOf(alarm) : null,
         }.WithEndpoints(wanted => fields.FirstOrDefault(one => FieldNames.TryParse(one.Field, out var known) && known == wanted).Value);
     }
 

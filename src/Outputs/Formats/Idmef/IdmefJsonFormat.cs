@@ -24,7 +24,7 @@ internal sealed class IdmefJsonFormat : IdmefFormat
         WriteList(json, "Category", ["Other.Uncategorised"]);
         WriteList(json, "AltCategory", [alert.Classification, .. alert.Techniques.Select(one => one.Id)]);
         WriteList(json, "Ref", [.. alert.Techniques.Select(one => one.Url)]);
-        WriteList(json, "Status", [alert.IsWithdrawn ? "FalsePositive" : alert.IsAlarm ? "Incident" : "Event"]);
+        WriteList(json, "Status", [alert.Withdrawal is not null ? "FalsePositive" : alert.IsAlarm ? "Incident" : "Event"]);
         json.WriteString("Priority", alert.Severity switch { <= 3 => "High", 4 => "Medium", 5 => "Low", _ => "Info" });
         json.WriteString("Description", alert.Text);
         if (alert.Note.Length > 0) json.WriteString("Note", alert.Note);

@@ -49,7 +49,7 @@ internal sealed class IdmefXmlFormat(XNamespace space) : IdmefFormat
             Element(
                 "Assessment",
                 Element("Impact", Attribute("severity", severity), Clean(alert.Text)),
-                alert.IsWithdrawn ? Element("Action", Attribute("category", "other"), Descriptions.Withdrawal) : null),
+                alert.Withdrawal is { } action ? Element("Action", Attribute("category", "other"), action) : null),
             alert.Replaces.Count == 0
                 ? null
                 : Element("CorrelationAlert", Text("name", "revision"), alert.Replaces.Select(id => Text("alertident", id))));

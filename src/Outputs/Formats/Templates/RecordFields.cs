@@ -22,7 +22,7 @@ internal static class RecordFields
     {
         var fields = Common("alert", Descriptions.IdOf(alarm), alarm.Last, Scales.SyslogOf(alarm.Severity), Descriptions.TextOf(alarm));
         (fields["message"], fields["rule.name"]) = (Descriptions.TitleOf(alarm), alarm.Title);
-        if (Descriptions.IsWithdrawn(alarm)) fields["event.action"] = Descriptions.Withdrawal;
+        if (Descriptions.IsWithdrawn(alarm)) fields["event.action"] = Descriptions.WithdrawalOf(alarm);
         (fields["rule.id"], fields["rule.version"]) = (alarm.RuleId, (long)alarm.RuleVersion);
         (fields["event.start"], fields["event.end"]) = (alarm.First, alarm.Last);
         fields["event.severity"] = (long)EcsAlarm.SeverityOf(alarm);

@@ -12,7 +12,7 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
     /// <summary>The end of the name of its file.</summary>
     public const string Suffix = "tickets.json";
 
-    /// <summary>The most tickets of one severity or above that wait.</summary>
+    /// <summary>The most tickets of one severity or above that wait. Those whose attack is over count separately.</summary>
     public const int WaitingMax = 1_000;
 
     /// <summary>The title of the placeholder that opens the ticket of a split whose alarms are unknown.</summary>
@@ -114,16 +114,26 @@ internal sealed class TicketBook(TicketOptions options, DestinationContext conte
             return Add(new IncidentChange(incident, IncidentChangeKind.Noted, null, [], "", text, record.Time), record.Id.ToString());
         }
 
+        if (alarm.Timing.IsWithdrawn) return Withdraw(alarm, incident, record);
         if (alarm.Revision == 1) Reopen(incident.ToString(), record.Time);
         State.Events[$"{alarm.Id}"] = AlarmEvents.Add(State.Events.GetValueOrDefault($"{alarm.Id}"), alarm);
         var isNew = alarm.Id == incident && alarm.Revision == 1 && record.Time >= _startedAt;
         return Add(incident.ToString(), Notifier.AlarmOf(alarm), record.Time, isNew);
     }
 
+    private string? Withdraw(Alarm alarm, AlarmId incident, OutputRecord record)
+    {
+        var ticket = Resolve(incident.ToString());
+        if (alarm.Timing.IsVoid && ticket is { Key: null, MayExist: false } && ticket.Alarms.RemoveAll(one => one.Id == $"{alarm.Id}") > 0)
+            return null; // Nobody has seen it.
+        var text = $"Withdrawn: {SafeText.Of(alarm.Title)}. {TimingWording.WithdrawalOf(alarm.Timing)}";
+        return Add(new IncidentChange(incident, IncidentChangeKind.Noted, null, [], "", text, record.Time), record.Id.ToString());
+    }
+
     private string? Add(string incident, IncidentAlarm alarm, long time, bool isNew)
     {
         if (State.Tickets.GetValueOrDefault(incident) is not ({ Due: not null } or { Key: not null })
-            && Waiting.Count(ticket => ticket.Key is null && ticket.Severity >= alarm.Severity) >= WaitingMax)
+            && Waiting.Count(one => one.Key is null && one.Severity >= alarm.Severity && one.IsOver == alarm.Timing.IsOver) >= WaitingMax)
             return $"{WaitingMax} tickets are already waiting";
         if (isNew) State.Tickets.TryAdd(incident, new(incident)); // No earlier run can have created it, so nothing has to settle.
         var ticket = Resolve(incident);

@@ -63,7 +63,9 @@ internal sealed partial class TicketDestination : ITimedDestination
     {
         _book.State.Opened.RemoveAll(one => (_context.Time.GetUtcNow() - one.Time).Duration() >= TimeSpan.FromHours(1));
         var next = _book.Waiting.Where(ticket => ticket.Due <= _book.Now && _notBefore <= _book.Now && !_sync.IsLimited(ticket))
-            .MaxBy(ticket => (ticket.Failure.Attempts == 0, ticket.Failure.Attempts == 0 ? ticket.Severity : default, -ticket.Due));
+            .MaxBy(ticket => ticket.Failure.Attempts == 0
+                ? (true, ticket.Severity, !ticket.IsOver, -ticket.Due)
+                : (false, default, false, -ticket.Due));
         if (next is not null) await SyncAsync(next, cancel);
         if (_book.Waiting.Where(ticket => ticket.Failure.Attempts > 0).MaxBy(ticket => ticket.Due)?.Failure.Message is { } error)
             return $"tickets waiting: {_book.Waiting.Count()}, comments: {_book.Waiting.Sum(ticket => ticket.Comments.Count)}; {error}";

@@ -22,7 +22,7 @@ internal sealed record TicketState(string Target, Dictionary<string, Ticket> Tic
 /// <summary>A comment that was given up; without text, an update of the title or state.</summary>
 internal sealed record TicketRejection(string Incident, TicketComment Comment, string Reason);
 
-internal sealed record TicketOpening(DateTimeOffset Time, AlarmSeverity Severity);
+internal sealed record TicketOpening(DateTimeOffset Time, AlarmSeverity Severity, bool IsOver = false);
 
 /// <summary>A comment, with a reference by which it is recognized in the ticket.</summary>
 internal sealed record TicketComment(string Text, string Reference)
@@ -101,6 +101,10 @@ internal sealed class Ticket(string incident)
 
     [JsonIgnore]
     public AlarmSeverity Severity => Alarms.Count == 0 ? AlarmSeverity.Low : Alarms.Max(alarm => alarm.Severity);
+
+    /// <summary>Whether its attack was over when the alarms arrived. A backlog of such tickets must not delay the others.</summary>
+    [JsonIgnore]
+    public bool IsOver => Alarms.Count > 0 && Alarms.TrueForAll(alarm => alarm.Timing.IsOver);
 
     /// <summary>Whether the ticket system lacks the ticket, or something in it.</summary>
     [JsonIgnore]

@@ -12,7 +12,7 @@ internal sealed class TicketSync(TicketOptions options, TicketClient client, Tic
 
     /// <summary>Returns whether the hourly limit delays a ticket. Less severe tickets do not count against more severe ones.</summary>
     public bool IsLimited(Ticket ticket) => ticket is { Key: null, Alarms.Count: > 0, Severity: var severity }
-        && book.State.Opened.Count(one => one.Severity >= severity) >= options.Settings.PerHour;
+        && book.State.Opened.Count(one => one.Severity >= severity && (ticket.IsOver || !one.IsOver)) >= options.Settings.PerHour;
 
     /// <summary>Returns when the ticket is due again; null if it is up to date.</summary>
     public async Task<TimeSpan?> RunAsync(Ticket ticket, CancellationToken cancel)
@@ -101,7 +101,7 @@ internal sealed class TicketSync(TicketOptions options, TicketClient client, Tic
         }
 
         ticket.SettledAt = book.Now + options.Settle;
-        book.State.Opened.Add(new(context.Time.GetUtcNow(), incident.Severity));
+        book.State.Opened.Add(new(context.Time.GetUtcNow(), incident.Severity, ticket.IsOver));
     }
 
     /// <summary>Returns false if it has to wait for the ticket into which it was merged.</summary>
@@ -111,7 +111,7 @@ internal sealed class TicketSync(TicketOptions options, TicketClient client, Tic
         {
             var fields = string.Concat(alarm.Fields.Select(one => $"\n  {one.Field}: {SafeText.Of(one.Value)}"));
             var text = $"New {YamlMap.Word(alarm.Severity)} alarm at {Rfc3339.ToString(alarm.First)}: {SafeText.Of(alarm.Title, 300)}";
-            text += SafeText.CreditOf(alarm);
+            text += TimingWording.SuffixOf(alarm.Timing) + SafeText.CreditOf(alarm);
             if (!ticket.ListsTargets) fields += "\nFurther targets of this rule are not listed.";
             await client.CommentAsync(key, values, TicketComment.Of(text + fields, ticket.StepOf(alarm)), cancel);
             ticket.ShownSteps.Add(ticket.StepOf(alarm));

@@ -1,3 +1,5 @@
+using Massif.Events;
+
 namespace Massif.Query.Stages;
 
 /// <summary>Carries the events behind each row through the stages, in a slot that is no column.</summary>
@@ -17,11 +19,22 @@ internal sealed class OriginTrace
 
     public ulong NewAfter { get; }
 
+    /// <summary>Gets the time from which events count in <see cref="RowOrigin.RecentCount"/>.</summary>
+    public long RecentSince { get; init; }
+
     /// <summary>Gets the slot that the run fills for each event.</summary>
     public int EventSlot { get; }
 
     /// <summary>Gets the slot with the origin after the stages so far.</summary>
     public int Slot { get; private set; }
+
+    /// <summary>Returns the origin of the row of one event. Below feature level 5, its time is its arrival.</summary>
+    public RowOrigin OriginOf(in EventView view, PlacedEvent placed)
+    {
+        var time = _scope.Context.IsExact ? view.EventTime : view.ArrivalTime;
+        var origin = RowOrigin.Of(view, placed, time, isNew: placed.Place.Position > NewAfter);
+        return time >= RecentSince ? origin with { RecentCount = 1 } : origin;
+    }
 
     /// <summary>Makes the rows of a stage that groups stand for the events of their groups.</summary>
     public Grouping Through(Grouping grouping) => WithOrigins(grouping, Slot);

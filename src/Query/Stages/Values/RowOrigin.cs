@@ -33,14 +33,21 @@ internal sealed record RowOrigin(
     /// <summary>Gets about the bytes that it occupies. Limits depend on it, so it never decreases in a merge.</summary>
     public long Weight => 512 + (48L * Events.Length);
 
+    /// <summary>Gets how many of the events happened after the previous period that was searched. It is not stored.</summary>
+    public long RecentCount { get; init; }
+
     /// <summary>Returns the origin of the row of one event.</summary>
-    public static RowOrigin Of(in EventView view, PlacedEvent placed, bool isNew) => new(
-        [placed], 1, isNew ? 1 : 0, view.ArrivalTime, view.ArrivalTime, [EventText.Decode(view.Channel)], RaisingEvent.Of(view),
+    public static RowOrigin Of(in EventView view, PlacedEvent placed, long time, bool isNew) => new(
+        [placed], 1, isNew ? 1 : 0, time, time, [EventText.Decode(view.Channel)], RaisingEvent.Of(view),
         IsReplayed: (view.Flags & EventFlags.Replayed) != 0);
 
     /// <summary>Returns the origin of a row that stands for two.</summary>
-    public RowOrigin Merge(RowOrigin other) =>
-        WithEventsOf(other) with { Count = Count + other.Count, NewCount = NewCount + other.NewCount };
+    public RowOrigin Merge(RowOrigin other) => WithEventsOf(other) with
+    {
+        Count = Count + other.Count,
+        NewCount = NewCount + other.NewCount,
+        RecentCount = RecentCount + other.RecentCount,
+    };
 
     /// <summary>Lists the events of other rows too, without counting them again.</summary>
     public RowOrigin WithEventsOf(RowOrigin other) => WithChannelsOf(other) with

@@ -124,8 +124,14 @@ internal sealed class SchedulesScenario(DomainWorld world, Prng prng) : Driver
         var hasGap = run.Number == _failingRun || core == correct[(int)(run.Number % correct.Count)];
         if (hasGap && !core.IsByzantine) return ScheduleVote.Abstain(run.Number, SearchFailure.MissingEvents);
         if (core.IsByzantine && run.Number % 3 == 0) return ScheduleVote.Abstain(run.Number, SearchFailure.Timeout);
-        var result = run.Search.Run(run.Inputs!, (where, _, stages) => Scan(run.End, core.IsByzantine, where!, stages), _ => { });
+        var result = run.Search.Run(run.Inputs!, ScanRange, _ => { });
         return ScheduleVote.For(run, result.ToBytes());
+
+        // The current period is a day, and has all events.
+        void ScanRange(EventFilter? where, StagePlan plan, StageRun stages, RunRange range)
+        {
+            if (!range.IsOnlyNew) Scan(run.End, core.IsByzantine, where!, stages);
+        }
     }
 
     private void Scan(ulong end, bool forges, EventFilter where, StageRun stages)

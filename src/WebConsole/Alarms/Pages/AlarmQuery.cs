@@ -55,7 +55,7 @@ internal sealed record AlarmQuery(
     {
         var about = string.IsNullOrWhiteSpace(About) ? null : new AlarmFilter(About) { MatchesTargets = true, FollowsAddresses = true };
         var (since, until) = SearchSpan.ReadOpen(Since, Until, Range, now);
-        var found = alarms.Entries().Where(one => one.Last >= since && one.Last < until
+        var found = alarms.Entries().Where(one => (IsInRange(one.Last) || IsInRange(one.Reported))
             && (Rule is null || Rule == one.Rule)
             && (Source is null || Source == AlarmGroup.NameOf(one.Source))
             && (Target is null || Target == AlarmGroup.NameOf(one.Target))
@@ -65,6 +65,8 @@ internal sealed record AlarmQuery(
         return (
             AlarmGroup.Of(Severity is null ? found : found.Where(one => one.Severity == wanted), Grouping),
             found.CountBy(one => one.Severity).ToDictionary(count => YamlMap.Word(count.Key), count => count.Value));
+
+        bool IsInRange(DateTimeOffset time) => time >= since && time < until;
     }
 
     private bool Includes(AlarmState state) => State switch
