@@ -4184,6 +4184,12 @@ components:
           items:
             $ref: '#/components/schemas/AlarmLink'
           description: The other names and addresses that its entities had.
+        late_seconds:
+          type: integer
+          description: How long after `last` the rules got that event. Absent below two minutes.
+        withdrawn:
+          type: string
+          description: '`merged` or `refuted`, if late events have withdrawn the alarm.'
     AlarmTarget:
       type: object
       description: The destination, or else the host, of the event that raised an alarm.

@@ -160,7 +160,7 @@ public sealed class ScheduledSearch : ICompiledSearch
         // Late rows must not fail the run, so the oldest make room.
         for (var rows = late.RowsAfter(inputs.NewAfter); ; rows.RemoveAt(0))
         {
-            if (rows.Count <= RuleSchedule.MaxAlarmRows && FitInPost(current with { Rows = [.. rows] }) is var result
+            if (rows.Count <= RuleSchedule.MaxAlarmRows && FitInPost(current with { Count = rows.Count, Rows = [.. rows] }) is var result
                 && (result.Failure is null || rows[0].LastAge == 0))
                 return result;
             current = current with { Unsearched = current.Unsearched + 1 };

@@ -305,7 +305,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void OnAlarm(Alarm alarm, RaisingEvent? raising)
     {
-        if (alarm.Timing.IsWithdrawn)
+        if (alarm.Timing.IsWithdrawn && alarm.Process is not { IsWithdrawn: true })
         {
             if (Store.Has(alarm.Id)) WithdrawnAlarms.Take(AsStored(alarm), _triage, _inTime.Agreed, last => _raised?.Invoke(last, Rules));
             return;
@@ -409,7 +409,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private void Settle(Alarm alarm)
     {
         var (isStored, isWithdrawn) = (Store.Has(alarm.Id), alarm.Process!.IsWithdrawn);
-        alarm = AsStored(alarm);
+        alarm = AsStored(alarm).WithTiming(new(alarm.Timing.LateSeconds)); // Its finding says whether it is withdrawn.
         // A prediction that the store has dropped may still have effects that its withdrawal must end.
         if (isStored ? !Store.Add(alarm) : !isWithdrawn || IsSuppressed(alarm)) return;
         if (isStored && isWithdrawn) _triage.Withdraw(alarm.Id, _inTime.Agreed);
