@@ -34,7 +34,7 @@ internal sealed class LatePeriods(RuleDefinition rule, long now)
     public List<long> Find(EventFilter? condition, StageContext context, EventScan scan, Action<long> pace)
     {
         var scope = new StageScope(context);
-        scope.AddInput(static (in _, in _) => default, FieldSet.Of(EventField.Time, EventField.TimeObserved), at: 0);
+        scope.AddInput(static (in _, in _) => default, EventInputs.Times, at: 0);
         scope.AddInput(Note, fields: null, at: 0);
         scope.Steps.Add(static _ => false);
         scope.Project([], at: 0);

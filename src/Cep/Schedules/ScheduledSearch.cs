@@ -72,7 +72,7 @@ public sealed class ScheduledSearch : ICompiledSearch
     {
         var result = RunPeriod(inputs, age: 0, long.MaxValue, scan, pace);
         if (Schedule.Into is not null) return result.Table?.Revision == inputs.TableRevision ? result with { Table = null } : result;
-        return result.Failure is null && inputs.Context.IsExact ? AddLatePeriods(result, inputs, scan, pace) : FitInPost(result);
+        return result.Failure is null && inputs.Context.IsByEventTime ? AddLatePeriods(result, inputs, scan, pace) : FitInPost(result);
     }
 
     /// <summary>Returns the columns that the search names and would lose if a table were replaced; empty if it would still work.</summary>
@@ -170,7 +170,7 @@ public sealed class ScheduledSearch : ICompiledSearch
     private ScheduledResult RunPeriod(RunInputs inputs, long age, long recentSince, EventScan scan, Action<long> pace)
     {
         var end = inputs.Context.Now!.Value - age;
-        var range = inputs.Context.IsExact
+        var range = inputs.Context.IsByEventTime
             ? new RunRange(end - LatePeriods.LengthOf(Schedule), age == 0 ? long.MaxValue : end)
             : new RunRange(end - (Schedule.OverSeconds * Second)) { IsByArrival = true };
         inputs = inputs with { Context = inputs.Context with { Now = end } };

@@ -125,7 +125,7 @@ internal sealed class ArchiveSearcher(
             var arrived = new SearchQuestion(newAfter + 1, run.End) { Where = condition, Stages = plan, Turn = turn };
             arrived = period.IsByArrival
                 ? arrived with { Clock = EventClock.Arrival }
-                : arrived with { Clock = EventClock.Own, Since = period.Since, Until = period.Until };
+                : arrived with { Clock = EventClock.Event, Since = period.Since, Until = period.Until };
             if (run.End > newAfter) archive.Scan(arrived with { Expired = ExpiredRanges.None }, stages, cancel);
             if (period.IsOnlyNew) return;
             if (period.Since < run.Since && listGaps().Any(gap => Touches(gap, run, period.Since)))

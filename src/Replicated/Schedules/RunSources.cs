@@ -28,6 +28,7 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
         var context = new StageContext(time)
         {
             IsExact = domain.Has(Feature.ExactStages),
+            IsByEventTime = domain.Has(Feature.EventTimes),
             Assets = assets.Current,
             Lists = intel.Table.Lists,
             Tables = lacksOwnTable ? null : [.. tables.Current.Tables.Where(table => search.Lookups.Contains(table.Name))],

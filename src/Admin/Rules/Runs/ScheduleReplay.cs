@@ -121,7 +121,13 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         var missing = rule.Search.Lookups.FirstOrDefault(name =>
             !Tables.Any(table => table.Name == name) && !rules.Indicators.Any(list => list.Name == name));
         if (rule.Batches.Count > 0) rule.MissingTable = missing;
-        var context = new StageContext(time) { IsExact = IsExact, Lists = rules.Indicators, Tables = missing is null ? Tables : null };
+        var context = new StageContext(time)
+        {
+            IsExact = IsExact,
+            IsByEventTime = IsExact,
+            Lists = rules.Indicators,
+            Tables = missing is null ? Tables : null,
+        };
         var result = rule.Search.Run(
             new(context, newAfter), (where, _, stages, range) => rule.Scan(range, newAfter, where, stages), _ => { });
         rule.Cursor = _position;

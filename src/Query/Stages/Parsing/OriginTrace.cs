@@ -31,7 +31,7 @@ internal sealed class OriginTrace
     /// <summary>Returns the origin of the row of one event. Below feature level 5, its time is its arrival.</summary>
     public RowOrigin OriginOf(in EventView view, PlacedEvent placed)
     {
-        var time = _scope.Context.IsExact ? view.EventTime : view.ArrivalTime;
+        var time = _scope.Context.IsByEventTime ? view.EventTime : view.ArrivalTime;
         var origin = RowOrigin.Of(view, placed, time, isNew: placed.Place.Position > NewAfter);
         return time >= RecentSince ? origin with { RecentCount = 1 } : origin;
     }
