@@ -56,6 +56,16 @@ public sealed class SharedTests
         Assert.Equal((0, 2, 2), (early.Count, index.Entries().Count, index.CountIn(Noon, DateTimeOffset.MaxValue)));
     }
 
+    [Fact]
+    public void A_late_alarm_counts_when_it_was_reported()
+    {
+        var index = new AlarmIndex();
+        index.Change([Alarm("late", "high", "a", 0) with { Timing = new(3 * 86_400) }, Alarm("old", "high", "b", 0)], []);
+        Assert.Equal(1, index.CountSeriousIn(Noon.AddDays(2), DateTimeOffset.MaxValue));
+        var rows = new Alarms.Pages.AlarmQuery(Range: "24h").Run(index, _ => AlarmState.Open, Noon.AddDays(3).AddMinutes(1)).Rows;
+        Assert.Equal("late", Assert.Single(rows).Lead.Id);
+    }
+
     [Theory]
     [InlineData(null, "1x2 3x1 4x1")]
     [InlineData("rule", "1x3 4x1")]
