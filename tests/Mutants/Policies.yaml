@@ -195,3 +195,10 @@
       find: 'state.Commands = [.. _issued.Values];'
       replace: ''
   test: PolicyTests.An_alarm_restricts_its_subject_until_the_context_expires
+
+- name: An attack that is over starts a context
+  patches:
+    - file: src/Replicated/Policies/ContextSwitcher.cs
+      find: 'if (!alarm.CanReact) return;'
+      replace: ''
+  test: ScheduledBlockTests.An_attack_that_is_over_starts_no_context

@@ -15,6 +15,16 @@ public sealed class ScheduledBlockTests
 
     private const string OfAddress = "stats count | eval source.ip=\"203.0.113.9\"";
 
+    private const string Policy = """
+        organization: shop
+        mode: enforced
+        roles: {web: {addresses: [10.0.1.11]}}
+        activities: {sql: [tcp/5432]}
+        views: {databases: {addresses: [10.0.0.5]}}
+        contexts: {taken: {alarm: r, for: 2h}}
+        rules: [{prohibit: web, activity: sql, view: databases, context: taken, priority: 2}]
+        """;
+
     private static readonly string Reader = Rule("failed | lookup known user.name", "source.ip");
     private static readonly string Filler = Rule("failed | stats count by user.name", id: "filler", more: "into: known");
 
@@ -84,20 +94,24 @@ public sealed class ScheduledBlockTests
     [InlineData("nothing", true)]
     public async Task The_policy_only_simulates_for_a_row_without_events(string filter, bool isSimulated)
     {
-        const string Policy = """
-            organization: shop
-            mode: enforced
-            roles: {web: {addresses: [10.0.1.11]}}
-            activities: {sql: [tcp/5432]}
-            views: {databases: {addresses: [10.0.0.5]}}
-            contexts: {taken: {alarm: r, for: 2h}}
-            rules: [{prohibit: web, activity: sql, view: databases, context: taken, priority: 2}]
-            """;
         using var rig = new ScheduleRig();
         Assert.Null(rig.Deploy(Rule($"{filter} | {OfAddress}", "source.ip")));
         Assert.Null(rig.Decide(DecisionKind.Policy, new PolicyDecision(0, Policy).ToString()));
         await rig.ConfirmAsync();
         Assert.Equal(isSimulated, Assert.Single(rig.State.Policy.Current.Contexts).State == ContextState.Simulated);
+    }
+
+    [Fact]
+    public async Task An_attack_that_is_over_starts_no_context()
+    {
+        using var rig = new ScheduleRig();
+        Assert.Null(rig.Deploy(Rule("failed")));
+        Assert.Null(rig.Decide(DecisionKind.Policy, new PolicyDecision(0, Policy).ToString()));
+        await rig.ConfirmAsync();
+        rig.Send(["ann"], lateSeconds: 1_800);
+        await rig.RunAfterAsync();
+        Assert.Single(rig.Alarms);
+        Assert.Empty(rig.State.Policy.Current.Contexts);
     }
 
     private string? Deploy(string who, params string[] rules) => _rig.Order(DecisionKind.Rules, who, $"rules:\n{string.Concat(rules)}");
