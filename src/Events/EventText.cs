@@ -10,7 +10,7 @@ public static class EventText
     public static string Line(in EventView view)
     {
         var line = new StringBuilder(256);
-        line.Append(Rfc3339.ToString(view.ArrivalTime)).Append(' ');
+        line.Append(Rfc3339.ToString(view.EventTime)).Append(' ');
         var isFinding = ProbeFinding.Is(view);
         line.Append(OrDash(view.Text(EventField.Host))).Append(' ');
         line.Append(isFinding ? ProbeFinding.Program : OrDash(view.Text(EventField.App)));

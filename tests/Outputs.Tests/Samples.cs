@@ -101,7 +101,7 @@ internal static class Samples
             var bytes = new ArrayBufferWriter<byte>();
             var id = new EventId("edge1", 7, 1, records.Count);
             format.Write(bytes, view, id);
-            records.Add(new(new(id), view.ArrivalTime, bytes.WrittenMemory));
+            records.Add(new(new(id), view.EventTime, bytes.WrittenMemory) { Arrival = view.TimeObserved });
         }
 
         return records;

@@ -34,10 +34,13 @@ public readonly struct RecordId
 
 /// <summary>One event, alarm, change or gap in the format of an output.</summary>
 /// <param name="Id">Its identity.</param>
-/// <param name="Time">Its time, nanoseconds since 1970 UTC: that of the event, or when the alarm or change was made.</param>
+/// <param name="Time">Its time, nanoseconds since 1970 UTC: when the event happened, or when the alarm or change was made.</param>
 /// <param name="Bytes">The record, without a line end. Valid until <see cref="IDestination.WriteAsync"/> has ended.</param>
 public readonly record struct OutputRecord(RecordId Id, long Time, ReadOnlyMemory<byte> Bytes)
 {
+    /// <summary>Gets when its event arrived, in the same unit; null if that is unknown, or it is no event.</summary>
+    internal long? Arrival { get; init; }
+
     /// <summary>Gets the IDs of the alarms and other events that it quotes, for erasures; null for none.</summary>
     internal IReadOnlyList<string>? Quotes { get; init; }
 }

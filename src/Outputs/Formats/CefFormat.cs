@@ -32,10 +32,12 @@ internal sealed class CefFormat : IOutputFormat
         destination.Write("|"u8);
         Scales.WriteClass(destination, view);
         var idText = Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]);
-        var pairs = BeginPairs(destination, view.Severity, idText, view.TimeObserved);
+        var pairs = BeginPairs(destination, view.Severity, idText, view.EventTime);
+        pairs.Add("deviceCustomDate1"u8, Scales.Milliseconds(view.TimeObserved));
+        pairs.Add("deviceCustomDate1Label"u8, "massifArrival"u8);
         if (view.Count > 1) pairs.Add("cnt"u8, view.Count);
         if (view.TimeFirst is { } first) pairs.Add("start"u8, Scales.Milliseconds(first));
-        if ((view.TimeLast ?? view.Time) is { } last) pairs.Add("end"u8, Scales.Milliseconds(last));
+        if ((view.TimeLast ?? view.Time) is not null) pairs.Add("end"u8, Scales.Milliseconds(view.TimeLast ?? view.EventTime));
         pairs.Add("cat"u8, view, EventField.Category);
         pairs.Add("outcome"u8, view, EventField.Outcome);
         pairs.Add("dvchost"u8, view, EventField.Host);

@@ -28,7 +28,7 @@ internal sealed class LeefFormat : IOutputFormat
         destination.Write(Begin);
         Scales.WriteClass(destination, view);
         var idText = Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]);
-        var pairs = BeginPairs(destination, view.Severity, idText, view.Time ?? view.TimeObserved);
+        var pairs = BeginPairs(destination, view.Severity, idText, view.EventTime);
         pairs.Add("cat"u8, view, EventField.Category);
         pairs.Add("src"u8, view, EventField.SourceAddress);
         pairs.Add("srcPort"u8, view, EventField.SourcePort);
@@ -49,6 +49,7 @@ internal sealed class LeefFormat : IOutputFormat
         pairs.Add("dstUsrName"u8, view, EventField.DestinationUser);
         if (view.Count > 1) pairs.Add("eventCount"u8, view.Count);
         if (view.HasTags) pairs.Add("tags"u8, view.Tags);
+        pairs.Add("massifArrival"u8, Scales.Milliseconds(view.TimeObserved));
         pairs.Add("massifLateMs"u8, view, EventField.Late);
         if (OrderMark.Of(view) is { IsEmpty: false } mark) pairs.Add(OrderMark.ShortName, mark);
         pairs.Add("msg"u8, view, EventField.Message);

@@ -49,7 +49,7 @@ internal sealed class OcsfFormat : JsonFormat
         var isFinding = ProbeFinding.Is(view);
         var activity = isFinding ? Other : ActivityOf(view.Action); // A probe may name its finding "login".
         var isLogin = activity is Logon or Logoff;
-        Begin(json, isLogin ? Authentication : BaseEvent, activity, view.Time ?? view.TimeObserved, view.Severity);
+        Begin(json, isLogin ? Authentication : BaseEvent, activity, view.EventTime, view.Severity);
         if (activity == Other) json.WriteString("activity_name"u8, view.Text(EventField.Action));
         if (view.Outcome != EventOutcome.None) json.WriteNumber("status_id"u8, StatusOf(view.Outcome));
         WriteText(json, "message"u8, view, EventField.Message);

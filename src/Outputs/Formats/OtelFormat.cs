@@ -25,7 +25,7 @@ internal sealed class OtelFormat : JsonFormat
     /// <inheritdoc />
     protected override void Write(Utf8JsonWriter json, in EventView view, EventId id)
     {
-        Begin(json, view.Time, view.TimeObserved, view.Severity, view.Text(EventField.Message));
+        Begin(json, view.Time is null ? null : view.EventTime, view.TimeObserved, view.Severity, view.Text(EventField.Message));
         WriteAttribute(json, "log.record.uid", Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]));
         foreach (var field in Attributes) WriteField(json, view, field);
         var extra = view.Attributes;

@@ -68,7 +68,8 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
         WriteHeader(destination, new()
         {
             Priority = (view.Facility * 8) + view.Severity,
-            Time = view.ArrivalTime,
+            Time = view.EventTime < 0 ? view.TimeObserved : view.EventTime, // Receivers cannot read a year before 1970.
+            Arrival = AlarmTiming.Of(view.EventTime, view.TimeObserved).LateSeconds > 0 ? view.TimeObserved : null,
             Host = host,
             Program = isFinding ? ProbeFinding.ProgramUtf8 : view.Text(EventField.App),
             Process = isFinding ? default : view.Text(EventField.ProcId),
@@ -152,6 +153,13 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
         // 32473 is the number for examples (RFC 5612). An id has no character that needs an escape (section 6.3.3).
         to.Write(" [massif@32473 id=\""u8);
         to.Write(origin.Id);
+        if (origin.Arrival is { } arrival)
+        {
+            Rfc3339.Format(arrival, time);
+            to.Write("\" arrival=\""u8);
+            to.Write(time);
+        }
+
         to.Write("\"] "u8);
     }
 
@@ -215,6 +223,8 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
         public required int Priority { get; init; }
 
         public required long Time { get; init; }
+
+        public long? Arrival { get; init; }
 
         public required ReadOnlySpan<byte> Host { get; init; }
 

@@ -77,7 +77,7 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             var view = one.Batch.Events[one.Number] with { Cutoff = cutoff, Placement = one.Placement };
             var before = _bytes.WrittenCount;
             format.Write(_bytes, view, id);
-            Records.Add(new(new(id) { Step = number }, view.ArrivalTime, EndLine(before)));
+            Records.Add(RecordOf(new(id) { Step = number }, view, before));
         }
     }
 
@@ -108,10 +108,14 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
             var id = new EventId(edge, head.Source.Number, head.Seq, index);
             var before = _bytes.WrittenCount;
             format.Write(_bytes, view with { Cutoff = cutoff }, id);
-            Records.Add(new(new(id), view.ArrivalTime, EndLine(before)));
+            Records.Add(RecordOf(new(id), view, before));
             number++;
         }
     }
+
+    // An S3 spool recognizes repeated records by their times, also those that an earlier release has stored.
+    private OutputRecord RecordOf(RecordId id, in EventView view, int before) =>
+        new(id, Domain.Has(Feature.EventTimes) ? view.EventTime : view.ArrivalTime, EndLine(before)) { Arrival = view.TimeObserved };
 
     private void Add<T>(RecordId id, long time, T value, Action<IOutputFormat, T, IBufferWriter<byte>> write)
     {

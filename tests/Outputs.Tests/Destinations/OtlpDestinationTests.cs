@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Outputs.Destinations.Otlp;
+using Massif.Outputs.Formats;
 using Massif.Outputs.Tests.Destinations.Http;
 
 namespace Massif.Outputs.Tests.Destinations;
@@ -70,6 +71,23 @@ public sealed class OtlpDestinationTests
         await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(LogRecords(1), default));
     }
 
+    [Theory]
+    [InlineData("entry too far behind, entry timestamp is: 2026-11-17T08:00:00Z, oldest acceptable timestamp is: 2026-11-20T11:30:00Z',")]
+    [InlineData("has timestamp too old: 2026-11-17T08:00:00Z, oldest acceptable timestamp is: 2026-11-20T12:30:00+01:00")]
+    public async Task A_record_that_is_too_old_for_Loki_is_resent_at_its_arrival(string error)
+    {
+        const string Old = "1794902400000000000", Recent = "1795176001000000000";
+        await using var receiver = await HttpReceiver.StartAsync(request => Times(request).Contains(Old) ? new(400, error) : new(200, ""));
+        await using var destination = await Block.OpenAsync(new OtlpDestinationOptions(Block.To(receiver)));
+        var records = Samples.Records(new OtelFormat(), "<13>1 2026-11-17T08:00:00Z h app - - - late", Samples.FailedLogin);
+        Assert.Same(WriteResult.Taken, await destination.WriteAsync(records, default));
+        Assert.Equal([$"{Samples.Received}", Recent], Times(receiver.Requests.Last()));
+        var own = RecordsOf(receiver.Requests.Last())[0].GetProperty("attributes").EnumerateArray().Last();
+        Assert.Equal("""{"key":"massif.time.event","value":{"stringValue":"2026-11-17T08:00:00.000000000Z"}}""", own.GetRawText());
+
+        static List<string> Times(Request request) => RecordsOf(request).ConvertAll(one => one.GetProperty("timeUnixNano").GetString()!);
+    }
+
     [Fact]
     public void A_record_of_another_format_becomes_the_body()
     {
@@ -82,11 +100,13 @@ public sealed class OtlpDestinationTests
     private static IReadOnlyList<OutputRecord> LogRecords(int count) => Block.Of([.. Enumerable.Range(0, count).Select(number =>
         $$$"""{"timeUnixNano":"{{{Samples.Received}}}","severityNumber":9,"body":{"stringValue":"record {{{number}}}"}}""")]);
 
-    private static IEnumerable<string> Bodies(Request request)
+    private static IEnumerable<string> Bodies(Request request) =>
+        RecordsOf(request).Select(record => record.GetProperty("body").GetProperty("stringValue").GetString()!);
+
+    private static List<JsonElement> RecordsOf(Request request)
     {
         var resource = JsonElement.Parse(request.Body).GetProperty("resourceLogs")[0];
         Assert.Equal("service.name", resource.GetProperty("resource").GetProperty("attributes")[0].GetProperty("key").GetString());
-        return resource.GetProperty("scopeLogs")[0].GetProperty("logRecords").EnumerateArray()
-            .Select(record => record.GetProperty("body").GetProperty("stringValue").GetString()!);
+        return [.. resource.GetProperty("scopeLogs")[0].GetProperty("logRecords").EnumerateArray()];
     }
 }

@@ -31,13 +31,21 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
         await using var destination = await Block.OpenAsync(options);
         await destination.WriteAsync(Samples.Records(options.Wrap(new EcsFormat()), Samples.FailedLogin), default);
         var item = Assert.Single(_server.Events);
-        Assert.Equal(1_795_177_800m, item.GetProperty("time").GetDecimal(), 0);
+        Assert.Equal(1_795_176_001m, item.GetProperty("time").GetDecimal(), 0);
         Assert.Equal("host1", item.GetProperty("host").GetString());
         Assert.Equal("main", item.GetProperty("index").GetString());
         Assert.Equal("massif", item.GetProperty("source").GetString());
         Assert.Equal("massif:ecs", item.GetProperty("sourcetype").GetString());
         Assert.Equal("edge1/7/1/0", item.GetProperty("fields").GetProperty("massif_id").GetString());
         Assert.Equal("203.0.113.7", item.GetProperty("event").GetProperty("source.ip").GetString());
+    }
+
+    [Fact]
+    public async Task An_event_that_Splunk_would_delete_at_once_has_the_time_of_its_arrival()
+    {
+        await using var destination = await Block.OpenAsync(Options);
+        await destination.WriteAsync(Samples.Records(Options.Wrap(new EcsFormat()), "<13>1 1970-01-02T00:00:00Z h app - - - x"), default);
+        Assert.Equal(1_795_177_800m, Assert.Single(_server.Events).GetProperty("time").GetDecimal(), 0);
     }
 
     [Fact]

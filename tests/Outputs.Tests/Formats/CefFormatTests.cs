@@ -14,7 +14,8 @@ public sealed partial class CefFormatTests
         Assert.Equal(["CEF:0", "Massif", "Massif", "login_failure", "login_failure", "2"], header.Where((_, at) => at != 3));
         Assert.Equal(("203.0.113.7", "51022", "root"), (pairs["src"], pairs["spt"], pairs["duser"]));
         Assert.Equal(("massifId", "edge1/7/1/0"), (pairs["cs1Label"], pairs["cs1"]));
-        Assert.Equal(("1795177800000", "1795176001000"), (pairs["rt"], pairs["end"])); // Received; the time in the line.
+        Assert.Equal(("1795176001000", "1795176001000"), (pairs["rt"], pairs["end"]));
+        Assert.Equal(("massifArrival", "1795177800000"), (pairs["deviceCustomDate1Label"], pairs["deviceCustomDate1"]));
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class IdmefFormatTests
             ["Analyzer", "CreateTime", "DetectTime", "Source", "Target", "Classification", "Assessment"],
             alert.Elements().Select(one => one.Name.LocalName));
         Assert.Equal("ssh-bruteforce", alert.Element("Classification")!.Attribute("text")!.Value);
-        Assert.Equal("0xeeaabbc8.0x00000000", alert.Element("CreateTime")!.Attribute("ntpstamp")!.Value);
+        Assert.Equal("0xeeaab4c1.0x00000000", alert.Element("CreateTime")!.Attribute("ntpstamp")!.Value);
         Assert.Equal("203.0.113.7", alert.Element("Source")!.Value);
         Assert.Equal("root", alert.Element("Target")!.Element("User")!.Value);
         Assert.StartsWith("<a>&", alert.Element("Target")!.Value, StringComparison.Ordinal);

@@ -13,6 +13,7 @@ public sealed class LeefFormatTests
         Assert.Equal(["LEEF:2.0", "Massif", "Massif", "login_failure", "x09"], header.Where((_, at) => at != 3));
         Assert.Equal(("203.0.113.7", "51022", "root", "2"), (pairs["src"], pairs["srcPort"], pairs["usrName"], pairs["sev"]));
         Assert.Equal(("Nov 20 2026 12:00:01.000 GMT", "MMM dd yyyy HH:mm:ss.SSS z"), (pairs["devTime"], pairs["devTimeFormat"]));
+        Assert.Equal("1795177800000", pairs["massifArrival"]);
         Assert.Equal("edge1/7/1/0", pairs["massifId"]);
     }
 

@@ -20,7 +20,7 @@ public sealed class RawFormatTests
 
     [Fact]
     public void An_alarm_is_a_line_that_a_syslog_receiver_can_read() => Assert.StartsWith(
-        "2026-11-20T12:30:00.000000000Z massif alarm: Many failed logins | from one address, source.ip 203.0.113.7, 5 events",
+        "2026-11-20T12:00:01.000000000Z massif alarm: Many failed logins | from one address, source.ip 203.0.113.7, 5 events",
         Samples.Text(to => _format.Write(to, Samples.Alarm())),
         StringComparison.Ordinal);
 }

@@ -10,17 +10,28 @@ public sealed class SyslogFormatTests
     [Fact]
     public void The_header_has_priority_host_and_program_of_the_event_and_structured_data_has_its_id()
     {
-        const string Header = "<38>1 2026-11-20T12:30:00.000000Z host1 sshd 42 - [massif@32473 id=\"edge1/7/1/0\"] ";
+        const string Header = "<38>1 2026-11-20T12:00:01.000000Z host1 sshd 42 - "
+            + "[massif@32473 id=\"edge1/7/1/0\" arrival=\"2026-11-20T12:30:00.000000000Z\"] ";
         const string Message = "Failed password for root from 203.0.113.7 port 51022 ssh2";
         Assert.Equal(Header + Message, Samples.Format(_rfc5424, Samples.FailedLogin)[0]);
+    }
+
+    [Theory]
+    [InlineData("2026-11-20T12:29:59Z", "2026-11-20T12:29:59.000000Z", false)]
+    [InlineData("2026-11-21T12:00:00Z", "2026-11-20T12:30:00.000000Z", false)]
+    [InlineData("1969-12-31T23:59:59Z", "2026-11-20T12:30:00.000000Z", true)]
+    public void The_header_has_a_time_that_receivers_accept_and_only_late_events_name_their_arrival(string stamp, string sent, bool isLate)
+    {
+        var record = Samples.Format(_rfc5424, $"<13>1 {stamp} h app - - - x")[0];
+        Assert.Equal((sent, isLate), (record.Split(' ')[1], record.Contains("arrival=", StringComparison.Ordinal)));
     }
 
     [Fact]
     public void The_older_header_has_them_too()
     {
         var (login, alarm) = (Samples.Format(_rfc3164, Samples.FailedLogin)[0], Samples.Text(to => _rfc3164.Write(to, Samples.Alarm())));
-        Assert.StartsWith("<38>Nov 20 12:30:00 host1 sshd[42]: Failed password ", login, StringComparison.Ordinal);
-        Assert.StartsWith("<107>Nov 20 12:30:00 massif massif: Many failed logins", alarm, StringComparison.Ordinal);
+        Assert.StartsWith("<38>Nov 20 12:00:01 host1 sshd[42]: Failed password ", login, StringComparison.Ordinal);
+        Assert.StartsWith("<107>Nov 20 12:00:01 massif massif: Many failed logins", alarm, StringComparison.Ordinal);
     }
 
     [Fact]

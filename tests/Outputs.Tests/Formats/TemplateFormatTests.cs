@@ -16,12 +16,13 @@ public sealed class TemplateFormatTests
 
     private const string CefStart = "CEF:0|Massif|Massif|{{observer.version}}|";
     private const string CefPairs =
-        "|{{log.syslog.severity.code|cef_severity}}|cs1={{event.id}} cs1Label=massifId rt={{event.created|epoch_ms}}";
+        "|{{log.syslog.severity.code|cef_severity}}|cs1={{event.id}} cs1Label=massifId rt={{@timestamp|epoch_ms}}";
 
     private const string CefClass =
         "{{if event.action}}{{event.action|cef_header}}{{else}}event{{end}}{{if event.outcome}}_{{event.outcome}}{{end}}";
 
     private const string CefEvent = CefStart + CefClass + "|" + CefClass + CefPairs + """
+         deviceCustomDate1={{event.created|epoch_ms}} deviceCustomDate1Label=massifArrival
         {{if massif.count != 1}} cnt={{massif.count}}{{end}}
         {{if massif.time.raw}} end={{@timestamp|epoch_ms}}{{end}}
         {{if event.category}} cat={{event.category}}{{end}}

@@ -51,7 +51,7 @@ internal sealed class EnvelopeFormat(IOutputFormat inner, EnvelopeWriter write) 
     {
         _record.ResetWrittenCount();
         inner.Write(_record, view, id);
-        Write(destination, view.ArrivalTime, EventText.Decode(view.Text(EventField.Host)));
+        Write(destination, view.EventTime, EventText.Decode(view.Text(EventField.Host)));
     }
 
     /// <inheritdoc />

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text;
 using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
@@ -9,6 +10,8 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
 {
     /// <summary>The path of logs (OTLP specification, "OTLP/HTTP Request").</summary>
     public const string Path = "v1/logs";
+
+    private const int RedatingsMax = 3;
 
     private readonly HttpSender _http = new(options.Http, "Bearer", time, limit);
     private readonly ArrayBufferWriter<byte> _body = new();
@@ -44,17 +47,11 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
     private async Task<PartRefusal?> SendAsync(
         IReadOnlyList<OutputRecord> records, int from, int to, List<RefusedRecord> refused, CancellationToken cancel)
     {
-        _body.ResetWrittenCount();
-        _body.Write(Begin);
-        _body.Write(BeginScope);
-        for (var index = from; index < to; index++)
-        {
-            if (index > from) _body.Write(","u8);
-            _body.Write(records[index].Bytes.Span);
-        }
+        var answer = await PostAsync(records, from, to, oldest: null, cancel);
 
-        _body.Write("]}]}]}"u8);
-        var answer = await _http.PostAsync(Path, "application/json", _body.WrittenMemory, cancel);
+        // Loki has stored the other records, and ignores their repetition. Its limit moves with each record that it stores.
+        for (var (attempt, oldest) = (0, 0L); attempt < RedatingsMax && OldRecords.LimitIn(answer) is { } named; attempt++)
+            answer = await PostAsync(records, from, to, oldest = Math.Max(oldest, named), cancel);
         if (_http.Judge(answer) is { } refusal) return refusal;
         var partial = PartialSuccess.Of(answer.Body);
 
@@ -64,5 +61,22 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
         if (count < to - from) reason = $"{count} of {to - from} records were rejected, possibly not this one: {reason}";
         for (var index = from; index < from + count; index++) refused.Add(new(index, reason));
         return null;
+    }
+
+    private Task<HttpAnswer> PostAsync(IReadOnlyList<OutputRecord> records, int from, int to, long? oldest, CancellationToken cancel)
+    {
+        _body.ResetWrittenCount();
+        _body.Write(Begin);
+        _body.Write(BeginScope);
+        for (var index = from; index < to; index++)
+        {
+            if (index > from) _body.Write(","u8);
+            var record = records[index].Bytes.Span;
+            var redated = oldest is null ? null : OldRecords.Redate(record, oldest.Value, time.GetUtcNow());
+            _body.Write(redated is null ? record : Encoding.UTF8.GetBytes(redated));
+        }
+
+        _body.Write("]}]}]}"u8);
+        return _http.PostAsync(Path, "application/json", _body.WrittenMemory, cancel);
     }
 }

@@ -177,7 +177,11 @@ internal sealed class S3Spool : IDisposable
         var days = SpoolEntry.ReadAll(file)
             .ToLookup(entry => SpoolEntry.DayOf(entry.Time), entry => file.Position - entry.Lines.Length - SpoolEntry.HeaderBytes);
         if (file.Position < file.Length) throw Corrupt();
-        foreach (var starts in days.Skip(_uploadedDays))
+        // Senders choose the days, and each costs an upload.
+        const int DaysMax = 1_000;
+        var objects = days.Take(DaysMax).ToList<IEnumerable<long>>();
+        if (days.Count > DaysMax) objects.Add(days.Skip(DaysMax).SelectMany(day => day));
+        foreach (var starts in objects.Skip(_uploadedDays))
         {
             yield return starts.Select(at => SpoolEntry.ReadAll(file, at).Take(1).ToList() is [var entry] ? entry : throw Corrupt());
             _uploadedDays++;

@@ -115,8 +115,11 @@ internal sealed class SplunkDestination : IDestination
 
     private void Write(in OutputRecord record)
     {
+        // Splunk has no times before 1970, and by default deletes events six years after their time.
+        const long AgeMax = 2_000L * 86_400 * 1_000_000_000L;
+        var sent = record.Arrival is { } arrival && record.Time < arrival - AgeMax ? arrival : record.Time;
         Span<byte> time = stackalloc byte[40];
-        decimal.Round(record.Time / 1_000_000_000m, 6).TryFormat(time, out var length, default, CultureInfo.InvariantCulture);
+        decimal.Round(sent / 1_000_000_000m, 6).TryFormat(time, out var length, default, CultureInfo.InvariantCulture);
         _body.Write("{\"time\":"u8);
         _body.Write(time[..length]);
         _body.Write(_common);

@@ -62,7 +62,7 @@ internal sealed record IdmefAlert(string Id, string Classification, long Time, i
         var name = fields.GetValueOrDefault(EventField.RuleName) ?? (view.Action.IsEmpty ? "event" : EventText.Decode(view.Action));
         return new IdmefAlert(id.ToString(), name, view.TimeObserved, view.Severity, fields.GetValueOrDefault(EventField.Message, ""))
         {
-            Start = view.Time ?? view.TimeObserved,
+            Start = view.EventTime,
         }.WithEndpoints(field => fields.GetValueOrDefault(field));
     }
 
