@@ -94,7 +94,7 @@
 - name: A gateway reads events before the period of its report
   patches:
     - file: src/Mis.Core/Api/GatewayAccess.cs
-      find: ' && TimeOf(query["since"]) >= report.Since'
+      find: 'TimeOf(query["since"]) >= report.Since && '
       replace: ''
   test: GatewayReadTests.A_gateway_reads_events_only_within_the_period
 

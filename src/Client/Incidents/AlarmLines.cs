@@ -8,7 +8,7 @@ namespace Massif.Client;
 
 /// <summary>A log line that raised an alarm. Its text is untrusted.</summary>
 /// <param name="Id">The ID of its event.</param>
-/// <param name="Time">The time that the rules used, RFC 3339.</param>
+/// <param name="Time">When it happened, RFC 3339.</param>
 /// <param name="Text">The host, the program and the message, shortened.</param>
 public sealed record AlarmLine(string Id, string Time, string Text)
 {
@@ -18,15 +18,13 @@ public sealed record AlarmLine(string Id, string Time, string Text)
     public static AlarmLine Parse(string json)
     {
         var fields = JsonElement.Parse(json);
-        var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
-            && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
         var program = Read("event.dataset") == ProbeFinding.Dataset ? ProbeFinding.Program : Read("process.name");
         var origin = $"{Read("host.name")} {program}".Trim();
         // The message of an application's JSON is only one of its fields.
         var message = Read("event.original") is ['{', ..] and { Length: <= TextMax } whole ? whole : Read("message");
         var text = $"{origin}{(origin.Length > 0 ? ": " : "")}{message ?? Read("event.original")}";
         if (text.Length > TextMax) text = $"{text[..(char.IsHighSurrogate(text[TextMax - 1]) ? TextMax - 1 : TextMax)]}...";
-        return new(Read("event.id") ?? "", Read(isReplayed ? "@timestamp" : "event.created") ?? "", text);
+        return new(Read("event.id") ?? "", FoundTimes.Of(fields).Happened, text);
 
         string? Read(string name) =>
             fields.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;

@@ -65,7 +65,7 @@ internal static partial class GatewayAccess
         || (endpoint == FeedApi.Page && query["limit"] == "0" && !query.ContainsKey("where"));
 
     private static bool IsWithin(DueReport report, IQueryCollection query) =>
-        !query.ContainsKey("clock") && TimeOf(query["since"]) >= report.Since && TimeOf(query["until"]) <= report.Until;
+        TimeOf(query["since"]) >= report.Since && TimeOf(query["until"]) <= report.Until;
 
     // To say what it may lack, a report asks when the oldest event of a channel arrived. Other conditions would reveal contents.
     private static bool AsksForArrival(IQueryCollection query) =>

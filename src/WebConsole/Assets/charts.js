@@ -244,8 +244,9 @@
       url.searchParams.delete("range");
       url.searchParams.set("since", new Date(points[first].time).toISOString().replace(".000", ""));
       url.searchParams.set("until", new Date(end).toISOString().replace(".000", ""));
-      if (this.#data.clock === "Arrival") url.searchParams.delete("clock");
-      if (this.#data.clock === "Event" && document.querySelector(".time-picker[data-has-clocks]")) url.searchParams.set("clock", "event");
+      if (this.#data.clock === "Event") url.searchParams.delete("clock");
+      if (this.#data.clock === "Arrival" && document.querySelector(".time-picker[data-has-clocks]"))
+        url.searchParams.set("clock", "arrival");
       window.Blazor?.navigateTo(url.pathname + url.search);
     }
   });

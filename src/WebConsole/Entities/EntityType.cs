@@ -25,6 +25,7 @@ internal sealed record EntityType(string Word, string Name, string Plural, strin
         All.FirstOrDefault(type => type.Fields.Contains(entity.Field)) is { } found
             ? $"/entities/{found.Word}?value={Uri.EscapeDataString(entity.Value)}"
                 + (span is null ? "" : $"&since={SearchLink.Rfc3339(span.Since)}&until={SearchLink.Rfc3339(span.Until)}")
+                + span?.ClockParameter
             : null;
 
     /// <summary>Returns the condition for the events that name an entity in any role.</summary>

@@ -31,7 +31,10 @@ public sealed class CoreReportSource : IReportSource
     {
         using var ofTenant = _client.In(report.Tenant);
         using var client = ofTenant.For(report.AsUser());
-        var (definition, span) = (report.Definition, new SearchSpan(report.Since, report.Until));
+        // The cores of earlier releases let a gateway select only by arrival.
+        var level = (await client.GetFeaturesAsync(cancel)).ActiveLevel ?? _config.Domain.FeatureLevel;
+        var clock = Feature.EventTimes.IsAt(level) ? SearchClock.Event : SearchClock.Arrival;
+        var (definition, span) = (report.Definition, new SearchSpan(report.Since, report.Until) { Clock = clock });
         if (definition.Search is { } search)
             return await SearchReport.RenderAsync(client, search, definition.Columns, span, definition.Format, cancel);
         var dashboard = await FindDashboardAsync(client, definition.Dashboard!, cancel);

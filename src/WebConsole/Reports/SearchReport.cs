@@ -94,14 +94,14 @@ public sealed record SearchReport(
         for (var answer = first; ;)
         {
             if (answer.Json is not { } page) throw FailureOf(answer);
-            table.Add(page.GetProperty("events").EnumerateArray().Select(one => RowOf(one, columns)));
+            table.Add(page.GetProperty("events").EnumerateArray().Select(one => RowOf(one, columns, request.Clock)));
             if (table.IsTruncated || !page.TryGetProperty("next", out var next)) return (table, first);
             answer = await client.SearchAsync(request with { From = next.GetString(), Scope = first.Scope }, cancel);
         }
     }
 
-    private static ReportCell[] RowOf(JsonElement one, string[] columns) =>
-        [.. EventExport.Cells(new(one.GetRawText()), columns, SearchClock.Arrival).Select(text => new ReportCell(text))];
+    private static ReportCell[] RowOf(JsonElement one, string[] columns, SearchClock clock) =>
+        [.. EventExport.Cells(new(one.GetRawText()), columns, clock).Select(text => new ReportCell(text))];
 
     private static IOException FailureOf(SearchAnswer answer) => new(answer.Error ?? "The response of the cores is invalid.");
 }

@@ -33,11 +33,14 @@ public sealed class EventFields(string json)
     /// <summary>Gets whether a probe generated it, rather than the program in <c>process.name</c>.</summary>
     public bool IsProbeFinding => this["event.dataset"] == ProbeFinding.Dataset;
 
-    /// <summary>Gets the time that rules use: that of the edge, or for a replayed event that of the line.</summary>
-    public string Time => (_all.Any(one => one is { Name: "tags", Value: "replayed" }) ? this["@timestamp"] : this["event.created"]) ?? "";
+    /// <summary>Gets its times.</summary>
+    public Client.FoundTimes Times { get; } = Client.FoundTimes.Of(JsonElement.Parse(json));
+
+    /// <summary>Gets when it happened.</summary>
+    public string Time => Times.Happened;
 
     /// <summary>Returns its time on a clock.</summary>
-    public string TimeOn(Client.SearchClock clock) => clock == Client.SearchClock.Event ? this["@timestamp"] ?? Time : Time;
+    public string TimeOn(Client.SearchClock clock) => Times.On(clock);
 
     /// <summary>Returns what a search asked for in it.</summary>
     public EventHighlights HighlightsOf(Highlighter highlighter) => highlighter.In(_all.Select(one => (one.Name, one.Value)));

@@ -20,16 +20,24 @@ internal static class SearchLink
     }
 
     /// <summary>Returns the address of a search in a span, on its clock.</summary>
-    public static string In(string? where, SearchSpan span) =>
-        To(where, span.Since, span.Until) + (span.ClockName is { } clock ? $"&clock={clock}" : "");
+    public static string In(string? where, SearchSpan span) => To(where, span.Since, span.Until) + span.ClockParameter;
+
+    /// <summary>Returns the address of a search that is attached to a case.</summary>
+    public static string Of(Contracts.CaseAttachment search) =>
+        In(search.Query, new(search.Since!.Value, search.Until!.Value) { Clock = Admin.CaseReader.ClockOf(search) });
+
+    /// <summary>Returns a query string with only the time range and the clock of a URL; empty if it has neither.</summary>
+    public static string PeriodIn(string url) => QueryHelpers.AddQueryString(
+        "", QueryHelpers.ParseQuery(new Uri(url).Query).Where(one => one.Key is "since" or "until" or "range" or "clock"));
 
     /// <summary>Returns the URL of the events around an event, on the same host if it has one.</summary>
-    public static string Around(EventFields one, string? columns = null) => QueryHelpers.AddQueryString(
+    public static string Around(EventFields one, string? columns = null, string? clock = null) => QueryHelpers.AddQueryString(
         "/search/around",
         new Dictionary<string, string?>
         {
             ["id"] = one.Id,
-            ["at"] = one.Time,
+            ["at"] = clock == SearchSpan.ArrivalClock ? one.TimeOn(Client.SearchClock.Arrival) : one.Time,
+            ["clock"] = clock,
             ["where"] = one["host.name"] is { } host ? Equal("host.name", host) : null,
             ["columns"] = columns,
         });

@@ -1,6 +1,5 @@
 using Massif.Client;
 using Massif.Configuration;
-using Massif.Contracts;
 using Massif.Query.Stages;
 
 namespace Massif.WebConsole;
@@ -10,16 +9,22 @@ namespace Massif.WebConsole;
 /// <param name="Until">Where it ends.</param>
 public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 {
+    /// <summary>The value of the URL parameter <c>clock</c> that selects by arrival.</summary>
+    internal const string ArrivalClock = "arrival";
+
     private static readonly TimeSpan DefaultLength = TimeSpan.FromHours(1);
 
     /// <summary>Gets the clock that it is on.</summary>
-    public SearchClock Clock { get; init; }
+    public SearchClock Clock { get; init; } = SearchClock.Event;
 
     /// <summary>Gets the zone of days, weeks and times in queries; null for UTC.</summary>
     public TimeZoneInfo? Zone { get; init; }
 
     /// <summary>Gets the URL parameter <c>clock</c>; null for the default.</summary>
-    internal string? ClockName => Clock == SearchClock.Event ? SearchApi.EventClock : null;
+    internal string? ClockName => Clock == SearchClock.Arrival ? ArrivalClock : null;
+
+    /// <summary>Gets the end of a URL that keeps its clock.</summary>
+    internal string ClockParameter => ClockName is null ? "" : $"&clock={ClockName}";
 
     /// <summary>Gets it as the details of an audit record.</summary>
     internal (string, string?)[] Details => ClockName is null ? Bounds : [.. Bounds, ("clock", ClockName)];
@@ -73,7 +78,7 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 
     /// <summary>Returns it on the clock that the URL parameter <c>clock</c> names, and in a zone.</summary>
     internal SearchSpan On(string? clock, TimeZoneInfo? zone) =>
-        this with { Clock = clock == SearchApi.EventClock ? SearchClock.Event : SearchClock.Arrival, Zone = zone };
+        this with { Clock = clock == ArrivalClock ? SearchClock.Arrival : SearchClock.Event, Zone = zone };
 
     /// <summary>Returns a request with this range, clock and zone.</summary>
     internal SearchRequest Select(SearchRequest request) => request with { Clock = Clock, Zone = Zone, Since = Since, Until = Until };

@@ -56,7 +56,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
     [Trait(Tier.Name, Tier.Deep)]
     public async Task Times_follow_the_chosen_zone_and_links_do_not()
     {
-        await using var open = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search?range=6h");
+        await using var open = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search?range=6h&clock=arrival");
         var page = open.Page;
         await page.GetByTitle("Time zone").ClickAsync();
         await page.GetByLabel("Show times in").SelectOptionAsync("Asia/Tokyo");

@@ -36,11 +36,12 @@ public sealed class GatewayReadTests(DashboardFixture domain) : IClassFixture<Da
         var due = (await _gateway.QueryAsync(ReportApi.Due, Empty.Value, default))!.Reports[0];
         using var client = _gateway.For(due.AsUser());
         var period = new SearchRequest { Since = due.Since, Until = due.Until };
-        Assert.Contains(Line, $"{(await client.SearchAsync(period, default)).Json}", StringComparison.Ordinal);
+        foreach (var clock in Enum.GetValues<SearchClock>())
+            Assert.Contains(Line, $"{(await client.SearchAsync(period with { Clock = clock }, default)).Json}", StringComparison.Ordinal);
         SearchRequest[] outside =
         [
             period with { Since = null }, period with { Until = null }, period with { Since = due.Since.AddSeconds(-1) },
-            period with { Until = due.Until.AddSeconds(1) }, period with { Clock = SearchClock.Event },
+            period with { Until = due.Until.AddSeconds(1) }, period with { Clock = SearchClock.Arrival, Since = null },
         ];
         foreach (var request in outside)
         {

@@ -35,7 +35,10 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
 
     private static async Task<Survey?> SearchAsync(UserClient client, DateTimeOffset since)
     {
-        var range = new SearchRequest { Kind = SearchKind.Values, Since = since, Limit = MaxValues, IsUrgent = true };
+        var range = new SearchRequest
+        {
+            Kind = SearchKind.Values, Clock = SearchClock.Arrival, Since = since, Limit = MaxValues, IsUrgent = true,
+        };
         var answer = await client.SearchAsync(range with { Field = KindCondition.Program }, default);
         if (answer.Read()?.Values is not { } programs)
             return new(null, [$"It is unknown which sources send, because a search failed: {answer.Error}"]);

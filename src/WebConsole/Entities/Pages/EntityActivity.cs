@@ -62,8 +62,8 @@ internal sealed class EntityActivity(UserClient client, EntityType type, string 
         async Task<IReadOnlyList<EventFields>?> EventsAsync(SearchRequest request) =>
             (await SearchAsync(request))?.Json is { } json ? EventFields.In(json) : null;
 
-        var ever = new SearchRequest { Kind = SearchKind.Events, Where = Where, IsUrgent = true, Limit = 1 };
-        var inRange = new SearchRequest { Where = Where, IsUrgent = true, Since = span.Since, Until = span.Until };
+        var ever = new SearchRequest { Kind = SearchKind.Events, Where = Where, Clock = SearchClock.Event, IsUrgent = true, Limit = 1 };
+        var inRange = span.Select(new() { Where = Where, IsUrgent = true });
         if (await SearchAsync(inRange with { Kind = SearchKind.Times, Step = (long)span.Step.TotalSeconds }) is not { } times) return;
         var counts = EventCounts.Fill(times.Json!.Value, span.Since, span.Until, span.Step);
         (Count, Chart) = (counts.Sum(part => part.Count), ChartOf(counts));
@@ -85,7 +85,8 @@ internal sealed class EntityActivity(UserClient client, EntityType type, string 
         ChartPoint Point(TimeCount part)
         {
             var (since, until) = (part.Start < span.Since ? span.Since : part.Start, part.Start + span.Step);
-            return new("", part.Count, SearchLink.To(Where, since, until > span.Until ? span.Until : until), part.Start);
+            var counted = span with { Since = since, Until = until > span.Until ? span.Until : until };
+            return new("", part.Count, SearchLink.In(Where, counted), part.Start);
         }
 
         return new(ChartKind.Columns, "Events over time", [new("Events", [.. counts.Select(Point)])]) { Step = span.Step };

@@ -22,7 +22,8 @@ internal sealed class FirstSource(string? home)
     {
         var due = Volatile.Read(ref _due);
         if (Exists is true || Environment.TickCount64 < due || Interlocked.CompareExchange(ref _due, long.MaxValue, due) != due) return;
-        var answer = await client.SearchAsync(new SearchRequest { Where = Real, Limit = 1, NewestFirst = true }, default);
+        var newest = new SearchRequest { Where = Real, Clock = SearchClock.Arrival, Limit = 1, NewestFirst = true };
+        var answer = await client.SearchAsync(newest, default);
         if (answer.Json is { } page) Exists = EventFields.In(page).Count > 0;
         Volatile.Write(ref _due, Environment.TickCount64 + PauseMilliseconds);
     }

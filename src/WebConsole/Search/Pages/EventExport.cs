@@ -17,8 +17,9 @@ internal static class EventExport
 
     internal static readonly string[] DefaultColumns =
     [
-        "event.created", "event.id", "host.name", "process.name", "event.action", "event.outcome", "user.name", "source.ip", "message",
+        "@timestamp", "event.id", "host.name", "process.name", "event.action", "event.outcome", "user.name", "source.ip", "message",
         "event.dataset", // Distinguishes a probe's finding from a line of the program in process.name.
+        "event.created",
     ];
 
     /// <summary>Returns the maximum number of events in a file. The page says so if there are more.</summary>

@@ -13,7 +13,7 @@ public sealed record EventLayout(IReadOnlyList<string> Columns, string SortField
     /// <summary>The name of the first column, which has the time that the range applies to.</summary>
     public const string Time = "time";
 
-    /// <summary>The field with the time that the source gave an event.</summary>
+    /// <summary>The field with the time at which an event happened.</summary>
     public const string Timestamp = "@timestamp";
 
     private const int MaxColumns = 20;

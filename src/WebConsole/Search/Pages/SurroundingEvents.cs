@@ -15,17 +15,19 @@ internal sealed record SurroundingEvents(IReadOnlyList<EventFields> Events, bool
     public SearchCoverage? Coverage { get; private init; }
 
     /// <summary>Returns the range in which neighbors are searched.</summary>
-    public static SearchSpan SpanAround(DateTimeOffset time) => new(time.AddDays(-1), time.AddDays(1));
+    public static SearchSpan SpanAround(DateTimeOffset time, SearchClock clock) =>
+        new(time.AddDays(-1), time.AddDays(1)) { Clock = clock };
 
     /// <summary>Finds an event by its ID and time, and the neighbors that meet a condition.</summary>
     public static async Task<SurroundingEvents> LoadAsync(
-        UserClient client, string id, DateTimeOffset time, string? where, int before, int after, CancellationToken cancel)
+        UserClient client, string id, DateTimeOffset time, SearchClock clock, string? where, int before, int after,
+        CancellationToken cancel)
     {
-        var (span, request) = (SpanAround(time), new SearchRequest { Where = where, IsUrgent = true });
+        var (span, request) = (SpanAround(time, clock), new SearchRequest { Where = where, Clock = clock, IsUrgent = true });
         SearchAnswer? first = null;
         string? error = null;
 
-        // Lines that arrive together have the same time, so the nearest neighbors may be among those.
+        // Many lines can have the same time, so the nearest neighbors may be among those.
         var same = await ReadAsync(time, time.AddTicks(1), MaxSimultaneous);
         if (first is null) return new([], false, false) { Error = error };
         var coverage = await SearchCoverage.OfAsync(client, first, span, cancel);
@@ -39,7 +41,7 @@ internal sealed record SurroundingEvents(IReadOnlyList<EventFields> Events, bool
         earlier.Reverse();
         List<EventFields> all = [.. earlier, .. same, .. later];
         var (start, end) = (Math.Max(0, earlier.Count + index - before), Math.Min(all.Count, earlier.Count + index + 1 + after));
-        var nearest = all[start..end].OrderBy(one => one.Time, StringComparer.Ordinal);
+        var nearest = all[start..end].OrderBy(one => one.TimeOn(clock), StringComparer.Ordinal);
         return new([.. nearest], start > 0, end < all.Count) { Coverage = coverage };
 
         async Task<List<EventFields>> ReadAsync(DateTimeOffset since, DateTimeOffset until, int count, bool newestFirst = false)

@@ -25,9 +25,8 @@ internal sealed class RecentHosts(TimeProvider time) : IDisposable
         client,
         async now =>
         {
-            var answer = await client.SearchAsync(
-                new() { Kind = SearchKind.Rows, Sql = Query, Where = "event.dataset != massif", Since = now - Lately, Limit = Most },
-                cancel);
+            var lately = new SearchRequest { Where = "event.dataset != massif", Clock = SearchClock.Arrival, Since = now - Lately };
+            var answer = await client.SearchAsync(lately with { Kind = SearchKind.Rows, Sql = Query, Limit = Most }, cancel);
             return answer.Json is { } json
                 ?
                 [
