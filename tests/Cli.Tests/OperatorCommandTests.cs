@@ -220,15 +220,15 @@ public sealed class OperatorCommandTests : OperatorCommands
     }
 
     [Fact]
-    public void An_event_in_an_alarm_has_the_time_by_which_it_was_counted()
+    public void A_line_shows_when_its_event_happened_unless_arrival_is_chosen()
     {
-        const string Live =
-            """{"event.id":"edge1/7/1/0","@timestamp":"CLAIMED","event.created":"TRUSTED","message":"m"}""";
-        const string Replayed =
-            """{"event.id":"edge1/7/1/0","@timestamp":"CLAIMED","event.created":"TRUSTED","message":"m","tags":["replayed"]}""";
-        Assert.Equal("TRUSTED edge1 - -: m", EventLine.Of(Live, asRulesSeeIt: true));
-        Assert.Equal("CLAIMED edge1 - -: m", EventLine.Of(Replayed, asRulesSeeIt: true));
-        Assert.Equal("CLAIMED edge1 - -: m", EventLine.Of(Live));
+        const string Earlier = "2026-03-01T08:00:00.000000000Z", Later = "2026-03-02T08:00:00.000000000Z";
+        Assert.Equal($"{Earlier} edge1 - -: m", EventLine.Of(Event(Earlier, Later)));
+        Assert.Equal($"{Later} edge1 - -: m", EventLine.Of(Event(Earlier, Later), Client.SearchClock.Arrival));
+        Assert.Equal($"{Earlier} edge1 - -: m", EventLine.Of(Event(Later, Earlier))); // Nothing happens after it has arrived.
+
+        static string Event(string stamp, string arrival) =>
+            $$"""{"event.id":"edge1/7/1/0","@timestamp":"{{stamp}}","event.created":"{{arrival}}","message":"m"}""";
     }
 
     [Fact]

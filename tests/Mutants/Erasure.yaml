@@ -224,6 +224,13 @@
       replace: 'Math.Min(_first, long.MaxValue - agreedTime)'
   test: ErasedQuoteTests.A_link_stays_unless_its_own_event_is_erased_whatever_the_clock_of_the_edge
 
+- name: A vote at feature level 4 has the own time of an event
+  patches:
+    - file: src/Cep/Incidents/TraceCollector.cs
+      find: 'CountsByArrival ? arrival'
+      replace: '!CountsByArrival ? arrival'
+  test: HeldErasureTests.The_traces_of_a_late_event_begin_at_its_own_time_only_where_the_rules_use_that
+
 - name: One core chooses the traces of erased events
   patches:
     - file: src/Replicated/Erasures/RedactionRound.cs

@@ -335,6 +335,13 @@
       replace: 'held.IntersectWith(batches);'
   test: HeldErasureTests.The_cores_refuse_events_that_a_dropped_alarm_on_hold_quotes
 
+- name: 'A hold on the arrival of a late alarm does not cover it'
+  patches:
+    - file: src/Replicated/Erasures/HeldAlarms.cs
+      find: 'lateSeconds > 0 ?'
+      replace: 'lateSeconds < 0 ?'
+  test: HeldErasureTests.A_hold_covers_a_late_alarm_from_when_its_events_arrived
+
 - name: 'A hold omits an erasure that is only hidden'
   patches:
     - file: src/Replicated/Erasures/AgreedErasures.cs

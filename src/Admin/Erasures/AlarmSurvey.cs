@@ -83,7 +83,7 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
         ValueTask<bool> FindsAsync(CaseAttachment attached)
         {
             var query = UserQuery.ParseAttached(attached.Query);
-            return search.ReadAsync(query.Condition, attached.Since, attached.Until, cancel)
+            return search.ReadAsync(query.Condition, new(attached.Since, attached.Until, CaseReader.ClockOf(attached)), cancel)
                 .AnyAsync(one => ids.Contains($"{one.Place.Id}"), cancel);
         }
     }

@@ -18,21 +18,22 @@ internal sealed class ErasurePlan
     private readonly OperationContext _context;
     private readonly ErasureSearch _search;
     private readonly string _typed;
-    private readonly DateTimeOffset? _since, _until;
     private readonly long _began;
     private LedgerRecordSearch? _ledger;
     private long? _firstEvent, _lastEvent;
 
-    private ErasurePlan(
-        OperationContext context, ErasureSearch search, WholeValues selection, string typed, (DateTimeOffset?, DateTimeOffset?) period)
+    private ErasurePlan(OperationContext context, ErasureSearch search, WholeValues selection, string typed, ErasurePeriod period)
     {
         (_context, _search, _typed, Selection) = (context, search, typed, selection);
-        (_since, _until) = period;
+        Period = period;
         _began = context.Time.GetTimestamp();
     }
 
     /// <summary>Gets the values that the query has matched.</summary>
     public WholeValues Selection { get; }
+
+    /// <summary>Gets the period of the events.</summary>
+    public ErasurePeriod Period { get; }
 
     /// <summary>Gets or sets the events to erase, oldest first.</summary>
     public List<EventToErase> Events { get; set; } = [];
@@ -83,17 +84,16 @@ internal sealed class ErasurePlan
     /// <summary>Begins a plan with the events that the cores have.</summary>
     /// <param name="context">The operator.</param>
     /// <param name="query">The query.</param>
-    /// <param name="period">The start and the end of its period.</param>
+    /// <param name="period">Its period.</param>
     /// <param name="warn">Receives the sentences about parts of the history that no core has.</param>
     /// <param name="cancel">Cancels the reading.</param>
     public static async Task<ErasurePlan> SearchAsync(
-        OperationContext context, UserQuery query, (DateTimeOffset? Since, DateTimeOffset? Until) period,
-        Action<string> warn, CancellationToken cancel)
+        OperationContext context, UserQuery query, ErasurePeriod period, Action<string> warn, CancellationToken cancel)
     {
         if (query.Condition is not { } where) throw Failure.Invalid(ErasureSearch.Everything);
         if (Subsearches.In(where).Count > 0) throw Failure.Invalid("The query of an erasure cannot have a subsearch.");
         var plan = new ErasurePlan(context, new(context, warn), Parse(where, query.Filter), query.Filter, period);
-        plan.Events = await plan._search.FindAsync(plan.Selection, period.Since, period.Until, cancel);
+        plan.Events = await plan._search.FindAsync(plan.Selection, period, cancel);
         return plan;
     }
 
@@ -147,7 +147,7 @@ internal sealed class ErasurePlan
         ValueTask<bool> MatchesOthersAsync(NamingTerm term)
         {
             var alone = Parse(term.Condition, _typed);
-            return _search.ReadAsync(term.Condition, _since, _until, cancel)
+            return _search.ReadAsync(term.Condition, Period, cancel)
                 .AnyAsync(one => !taken.Contains(one.Place.Id) && alone.Take(one.Content.View), cancel);
         }
     }
@@ -156,7 +156,8 @@ internal sealed class ErasurePlan
     {
         var ids = Events.Select(one => $"{one.Id}").ToHashSet();
         var certain = new ErasedNames([.. Names.Values.Except(Others.Unfinished)]);
-        var (first, last) = (TimeOf(_since, long.MinValue), TimeOf(_until, long.MaxValue));
+        var (first, last) = (TimeOf(Period.Since, long.MinValue), TimeOf(Period.Until, long.MaxValue));
+        first = Events.Select(one => one.Time).Append(first).Min(); // What arrived in a period can have raised earlier alarms.
         foreach (var alarm in survey.Alarms)
         {
             var hasName = AlarmSurvey.HasName(alarm, certain) && AlarmSurvey.Overlaps(alarm, first, last);
@@ -165,7 +166,7 @@ internal sealed class ErasurePlan
             else if (hasName && !listed.Any(Others.Ids.Contains)) NamingAlarms.Add(alarm);
         }
 
-        RequireRoom(survey);
+        RequireRoom(survey, first, last);
         var naming = NamingAlarms.Select(alarm => alarm.Id).ToHashSet();
         var cases = await survey.FindOpenCasesAsync(_search, Events, alarm => naming.Contains(alarm.Id) || MayOmitEvent(alarm), cancel);
         if (cases.Count == 0) return;
@@ -178,19 +179,17 @@ internal sealed class ErasurePlan
     }
 
     // The cores count exactly, and refuse the events beyond the limit. Below feature level 5, they would leave copies of the values.
-    private void RequireRoom(AlarmSurvey survey)
+    private void RequireRoom(AlarmSurvey survey, long first, long last)
     {
         if (Events.Count == 0 || survey.Alarms.Count <= EventErasure.MaxChangedAlarms) return;
         var listing = ListingAlarms.ToDictionary(alarm => alarm.Id);
         var changed = survey.Alarms.Count(alarm => listing.ContainsKey(alarm.Id)
             ? alarm.Revision > 1
-            : MayOmitEvent(alarm) || alarm.Links.Any(link => Names.OccursIn(link.Name) && IsOfPeriod(alarm)));
+            : MayOmitEvent(alarm) || alarm.Links.Any(link => Names.OccursIn(link.Name) && AlarmSurvey.Overlaps(alarm, first, last)));
         if (changed <= EventErasure.MaxChangedAlarms) return;
         throw Failure.NotDone(
             FormattableString.Invariant($"This would change {changed:N0} alarms, and the limit is {EventErasure.MaxChangedAlarms:N0}, ")
             + "so nothing was erased. Erase the events in parts, with --since and --until.");
-
-        bool IsOfPeriod(AlarmInfo alarm) => AlarmSurvey.Overlaps(alarm, TimeOf(_since, long.MinValue), TimeOf(_until, long.MaxValue));
     }
 
     // The cores then take its key.

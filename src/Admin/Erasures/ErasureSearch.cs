@@ -19,6 +19,9 @@ internal readonly record struct EventToErase(EventId Id, ulong Position, string 
 {
     /// <summary>Gets its <see cref="LineDigest"/>; null if it has none.</summary>
     public ulong? Line { get; init; }
+
+    /// <summary>Gets when it happened.</summary>
+    public long Time => EventTimes.Of(OwnTime, Arrival);
 }
 
 /// <summary>
@@ -46,12 +49,11 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
     public HashSet<string> SourceNames { get; } = [];
 
     /// <summary>
-    /// Returns the events that a selection takes, oldest first. It fails unless the search has covered everything that the cores have.
+    /// Returns the events that a selection takes, in order of arrival. It fails unless the search has covered all that the cores have.
     /// </summary>
-    public async Task<List<EventToErase>> FindAsync(
-        WholeValues selection, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel)
+    public async Task<List<EventToErase>> FindAsync(WholeValues selection, ErasurePeriod period, CancellationToken cancel)
     {
-        var request = RequestFor(selection.Filter.Sources[0], since, until);
+        var request = RequestFor(selection.Filter.Sources[0], period);
         var (events, scope) = (new List<EventToErase>(), default(SearchScope?));
         await foreach (var page in ReadPagesAsync(request, cancel))
         {
@@ -71,18 +73,26 @@ internal sealed class ErasureSearch(OperationContext context, Action<string> war
         }
 
         if (events.Count == 0) return events;
+        events = [.. events.OrderBy(one => one.Position).ThenBy(one => one.Id.Index)];
         var all = await SearchAsync(new() { Kind = SearchKind.Count, Scope = scope }, cancel);
         return events.Count < all.Read()?.Count ? events : throw Failure.Invalid(Everything);
     }
 
     /// <summary>Returns the events that a condition matches as in a search. The content of each is valid until the next.</summary>
     public IAsyncEnumerable<(EventToErase Place, EncodedEvent Content)> ReadAsync(
-        string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel) =>
-        ReadPagesAsync(RequestFor(where, since, until), cancel).SelectMany(page => ReadEventsAsync(page, cancel))
+        string? where, ErasurePeriod period, CancellationToken cancel) =>
+        ReadPagesAsync(RequestFor(where, period), cancel).SelectMany(page => ReadEventsAsync(page, cancel))
             .Select(one => (one.Place, one.Content));
 
-    private static SearchRequest RequestFor(string? where, DateTimeOffset? since, DateTimeOffset? until) =>
-        new() { Where = where, Since = since, Until = until, Limit = PageEvents, IsForErasure = true };
+    private static SearchRequest RequestFor(string? where, ErasurePeriod period) => new()
+    {
+        Where = where,
+        Since = period.Since,
+        Until = period.Until,
+        Clock = (period.Since ?? period.Until) is null ? SearchClock.Arrival : period.Clock, // The archive is in that order.
+        Limit = PageEvents,
+        IsForErasure = true,
+    };
 
     private static EventToErase Read(JsonElement found)
     {

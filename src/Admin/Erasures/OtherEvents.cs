@@ -37,7 +37,7 @@ internal sealed class OtherEvents
     private async Task AddAsync(ErasureSearch search, ErasedNames names, IReadOnlySet<EventId> taken, CancellationToken cancel)
     {
         var examined = 0;
-        await foreach (var (place, content) in search.ReadAsync(names.ToCondition(), null, null, cancel))
+        await foreach (var (place, content) in search.ReadAsync(names.ToCondition(), new(), cancel))
         {
             if (taken.Contains(place.Id)) continue;
             if (++examined > MaxExamined)

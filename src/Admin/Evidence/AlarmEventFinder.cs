@@ -77,6 +77,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
         var request = new SearchRequest
         {
             Where = query ?? AlarmQuery.OfKey(record),
+            Clock = SearchClock.Event,
             Since = TimeOf(alarm.First).AddTicks(-1),
             Until = TimeOf(countsAll ? alarm.Closes : alarm.Last).AddTicks(1),
             Limit = PageSize,
@@ -87,6 +88,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
         var isCount = countsAll && rule is { Steps: [], Distinct: "", Sum: "", Average: "", Percentile: "" };
         while (true)
         {
+            if (await WasCountedByArrivalAsync(request, alarm, cancel)) request = request with { Clock = SearchClock.Arrival };
             var (events, weight, answer) = request.Where is null ? default : await ReadAsync(request, alarm, cancel);
             var lacking = alarm.Process is not null ? alarm.EventsOmitted - weight : alarm.EventsOmitted - events;
             // The store has dropped revisions of a long attack, and with them their numbers.
@@ -98,6 +100,17 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
             else if (request.Since > earliest) request = request with { Since = earliest };
             else return;
         }
+    }
+
+    // An alarm does not say at which feature level it was raised. Below level 5, it begins with the arrival of an event.
+    private async Task<bool> WasCountedByArrivalAsync(SearchRequest request, AlarmInfo alarm, CancellationToken cancel)
+    {
+        if (request.Where is null || request.Clock == SearchClock.Arrival) return false;
+        var first = TimeOf(alarm.First);
+        var instant = request with { Clock = SearchClock.Arrival, Since = first.AddTicks(-1), Until = first.AddTicks(1) };
+        if ((await cores.SearchAsync(instant, cancel)).Json is not { } page) return false;
+        var times = page.GetProperty("events").EnumerateArray().Select(FoundTimes.Of).ToList();
+        return times.Exists(one => one.Arrived == alarm.First) && !times.Exists(one => one.Happened == alarm.First);
     }
 
     private List<AlarmInfo> CountedBy(AlarmInfo chain, RuleDefinition rule)
@@ -129,8 +142,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
                 var id = one.GetProperty("event.id").GetString()!;
                 if (listed.Contains(id) || (_found.Count >= MaxEvents && !_found.ContainsKey(id))) continue;
                 _found[id] = JsonMarshal.GetRawUtf8Value(one).Length;
-                var time = alarm.Replayed && one.TryGetProperty("@timestamp", out var logged) ? logged : one.GetProperty("event.created");
-                if (time.GetDateTimeOffset() > last) continue; // It must not make up for a lost one.
+                if (TimeOf(FoundTimes.Of(one).On(request.Clock)) > last) continue; // It must not make up for a lost one.
                 events++;
                 weight += one.TryGetProperty("massif.count", out var count) ? count.GetInt64() : 1;
             }

@@ -73,6 +73,7 @@ internal sealed class ExposureWatch(HostPort edge, double minimum)
         {
             Kind = SearchKind.Count,
             Where = $"labels.external_id == \"{round}\"",
+            Clock = SearchClock.Arrival,
             Since = DateTimeOffset.UtcNow.AddHours(-1),
         };
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);

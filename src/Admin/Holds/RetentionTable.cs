@@ -95,7 +95,7 @@ internal sealed class RetentionTable(OperationContext context, string tenant, Da
 
     private async Task<JsonElement?> SearchAsync(SearchRequest request, CancellationToken cancel)
     {
-        var answer = await Cores.SearchAsync(request, cancel);
+        var answer = await Cores.SearchAsync(request with { Clock = SearchClock.Arrival }, cancel);
         if (answer.Json is null) SearchError ??= $"{answer.Error}";
         return answer.Json;
     }

@@ -25,7 +25,8 @@ internal static class CaseOperations
         if (edit.Do == IncidentEdit.Attach)
         {
             var (reader, items) = (new CaseReader(context.Cores), new List<CaseAttachment>());
-            foreach (var item in edit.Attachments!)
+            var hasEventTimes = context.Has(Feature.EventTimes);
+            foreach (var item in edit.Attachments!.Select(one => hasEventTimes ? one : one with { ByEventTime = null }))
             {
                 var arrivals = await reader.ReadArrivalsAsync(item, cancel);
                 if (item.Event is { } id && arrivals.Count == 0)
@@ -45,10 +46,14 @@ internal static class CaseOperations
     /// <summary>Returns the text that a case stores for a typed search.</summary>
     public static string Stored(string query) => QueryAdmission.Admit(query.Trim(), QueryUse.Search).Text;
 
-    /// <summary>Returns the attachment for a search. Its range ends now at the latest, so that it keeps its result.</summary>
-    public static CaseAttachment Search(string query, DateTimeOffset since, DateTimeOffset? until)
+    /// <summary>Returns the attachment for a search. Its range ends now at the latest, so that later activity stays out.</summary>
+    public static CaseAttachment Search(
+        string query, DateTimeOffset since, DateTimeOffset? until, SearchClock clock = SearchClock.Event)
     {
         var now = TimeProvider.System.GetUtcNow();
-        return new(null, Stored(query), since.ToUniversalTime(), until < now ? until.Value.ToUniversalTime() : now, 0);
+        return new(null, Stored(query), since.ToUniversalTime(), until < now ? until.Value.ToUniversalTime() : now, 0)
+        {
+            ByEventTime = clock == SearchClock.Event ? true : null,
+        };
     }
 }

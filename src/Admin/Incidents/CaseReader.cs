@@ -20,6 +20,9 @@ internal sealed class CaseReader(VotingClient cores)
     /// <summary>Returns whether the cores have assigned the ID of an incident, and so can have its case.</summary>
     public static bool IsAgreed(Incident incident) => incident.Alarms[0].Incident is not null;
 
+    /// <summary>Returns the clock of an attached search.</summary>
+    public static SearchClock ClockOf(CaseAttachment search) => search.ByEventTime == true ? SearchClock.Event : SearchClock.Arrival;
+
     /// <summary>Returns the incident that has, or once had, an ID with a prefix, or an alarm with one.</summary>
     public async Task<Incident> FindAsync(IReadOnlyList<Incident> incidents, string prefix, CancellationToken cancel)
     {
@@ -145,7 +148,10 @@ internal sealed class CaseReader(VotingClient cores)
     {
         var (query, found) = (UserQuery.ParseAttached(search.Query), new List<T>());
         if (query.Error is { } error) throw Failure.Invalid($"The query is invalid: {error}");
-        var request = new SearchRequest { Where = query.Condition, Since = search.Since, Until = search.Until, Limit = 2_000 };
+        var request = new SearchRequest
+        {
+            Where = query.Condition, Clock = ClockOf(search), Since = search.Since, Until = search.Until, Limit = 2_000,
+        };
         do
         {
             var answer = await cores.SearchAsync(request, cancel);

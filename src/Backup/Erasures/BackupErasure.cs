@@ -3,6 +3,7 @@ using Massif.Archive;
 using Massif.Archive.Search;
 using Massif.Client;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Mis.Core.Healing;
 using Massif.Query.Erasures;
 using static System.FormattableString;
@@ -40,13 +41,12 @@ internal sealed class BackupErasure(DomainSession session, string directory, IEr
 
     /// <summary>Searches the backup, and shows what only it has. Returns all events to decide on, oldest first.</summary>
     /// <param name="selection">The query, which has not seen any event.</param>
-    /// <param name="since">The start of the period; null for none.</param>
-    /// <param name="until">Its end; null for none.</param>
+    /// <param name="period">Its period.</param>
     /// <param name="onCores">The events that the query has found on the cores.</param>
     /// <param name="cancel">Ends it.</param>
     /// <exception cref="IOException">The backup cannot be used.</exception>
     public async Task<List<EventToErase>> AddEventsAsync(
-        WholeValues selection, DateTimeOffset? since, DateTimeOffset? until, List<EventToErase> onCores, CancellationToken cancel)
+        WholeValues selection, ErasurePeriod period, List<EventToErase> onCores, CancellationToken cancel)
     {
         if (selection.Filter.Lists.Any()) throw Failure.Invalid("A backup cannot be searched with listed_in.");
         var cores = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
@@ -55,8 +55,9 @@ internal sealed class BackupErasure(DomainSession session, string directory, IEr
         _question = _question with
         {
             Where = selection.Filter,
-            Since = NanosecondsOf(since) ?? long.MinValue,
-            Until = NanosecondsOf(until) ?? long.MaxValue,
+            Since = NanosecondsOf(period.Since) ?? long.MinValue,
+            Until = NanosecondsOf(period.Until) ?? long.MaxValue,
+            Clock = period.Clock == SearchClock.Event ? EventClock.Own : EventClock.Arrival,
         };
         _found = await Task.Run(() => _search.Find(_question, selection, cancel), cancel);
 

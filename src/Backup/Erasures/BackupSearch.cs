@@ -20,7 +20,7 @@ internal sealed class BackupSearch(IErasableBackup backup, string tenant)
     public List<EventToErase> Find(SearchQuestion question, WholeValues selection, CancellationToken cancel)
     {
         var (events, draft, encoded) = (new List<EventToErase>(), new EventDraft(), new EncodedEvent());
-        var taken = new HashSet<string>();
+        var taken = new Dictionary<string, long>(); // Their own times, by ID.
         backup.ReadEach(tenant, question, archive =>
         {
             // An event comes either with its content or with its position.
@@ -33,14 +33,14 @@ internal sealed class BackupSearch(IErasableBackup backup, string tenant)
         {
             EventJsonReader.Read(found, draft);
             encoded.Set(draft);
-            if (selection.Take(encoded.View)) taken.Add(found.GetProperty(IdField).GetString()!);
+            if (selection.Take(encoded.View)) taken[found.GetProperty(IdField).GetString()!] = encoded.View.OwnTime;
             if (events.Count + taken.Count > MaxEvents)
                 throw new BackupException("more than a million events match. Erase them in parts, with --since and --until");
         }
 
         void Locate(JsonElement found)
         {
-            if (taken.Remove(found.GetProperty(IdField).GetString()!)) events.Add(Read(found));
+            if (taken.Remove(found.GetProperty(IdField).GetString()!, out var own)) events.Add(Read(found) with { OwnTime = own });
         }
     }
 

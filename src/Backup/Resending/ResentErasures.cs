@@ -67,7 +67,7 @@ internal sealed class ResentErasures(DomainSession session, ulong first, IReadOn
         var end = new FeedPlace(resent.Events.Position, BatchBuilder.EventsMax);
         for (var began = TimeProvider.System.GetTimestamp(); !IsOver(began); await Task.Delay(Pause, cancel))
         {
-            var newest = new SearchRequest { Limit = 1, NewestFirst = true };
+            var newest = new SearchRequest { Clock = SearchClock.Arrival, Limit = 1, NewestFirst = true };
             var range = await cores.SearchAsync(newest, cancel);
             if (range.Json is null || range.Scope.Last < resent.Events.Position) continue;
             var answer = await cores.SearchAsync(newest with { Scope = range.Scope, From = $"{end}" }, cancel);

@@ -10,11 +10,16 @@ public sealed class TraceCollector
     private readonly HashSet<ulong> _digests = [], _hosts = [], _addressesOfHosts = [];
     private long _first = EventTime.Max, _last = EventTime.Min;
 
+    /// <inheritdoc cref="CorrelationLimits.CountsByArrival"/>
+    public bool CountsByArrival { get; init; }
+
     /// <summary>Adds a valid event.</summary>
     public void Add(in EventView view)
     {
-        _first = Math.Min(_first, EventTime.ArrivalOf(view));
-        _last = Math.Max(_last, EventTime.ArrivalOf(view));
+        var arrival = EventTime.ArrivalOf(view); // What the rules stored before an upgrade has this time.
+        var counted = CountsByArrival ? arrival : EventTime.Of(view);
+        _first = Math.Min(_first, Math.Min(counted, arrival));
+        _last = Math.Max(_last, Math.Max(counted, arrival));
         if (view.Stored(EventField.UserName) is { IsEmpty: false } user)
             _digests.Add(ErasedTraces.OfUser(EventText.Decode(user)));
 

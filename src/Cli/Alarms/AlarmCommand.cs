@@ -101,7 +101,7 @@ internal static class AlarmCommand
         if (!work.Answered) await error.WriteLineAsync(client.Options.WhyUnknown("the triage state"));
         if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores raised this alarm without listing events");
         foreach (var one in detail.Events)
-            await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {EventLine.Of(one, asRulesSeeIt: true)}");
+            await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {EventLine.Of(one)}");
         if (detail.Outage is { } outage) await error.WriteLineAsync(outage);
         foreach (var missing in detail.Outage is null ? detail.Missing : [])
             await error.WriteLineAsync($"{missing}: fewer than f+1 replicas report this event identically; they may have deleted it");

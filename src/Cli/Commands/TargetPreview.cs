@@ -98,7 +98,7 @@ internal static class TargetPreview
 
         if ((await client.SearchAsync(events, cancel)).Json is not { } newest) return;
         foreach (var one in newest.GetProperty("events").EnumerateArray())
-            await output.WriteLineAsync($"  {EventLine.Of(one.GetRawText(), asRulesSeeIt: true)}");
+            await output.WriteLineAsync($"  {EventLine.Of(one.GetRawText())}");
     }
 
     private static string Text(JsonElement value) => value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.GetRawText();

@@ -30,27 +30,27 @@ internal sealed class BackupErasureOptions
     /// <summary>Adds the events of the backup to those on the cores.</summary>
     /// <returns>All events, and the step that follows their erasure, or the search if there are none.</returns>
     public async Task<(List<EventToErase> Events, Func<Task> FinishAsync)> SearchAsync(
-        ParseResult parse, DomainSession session, UserQuery query, List<EventToErase> onCores, CancellationToken cancel)
+        ParseResult parse, DomainSession session, UserQuery query, ErasurePlan plan, CancellationToken cancel)
     {
         var identity = parse.GetValue(_identity);
         var tenantKeys = parse.GetValue(_tenantKeys) is { } place ? DomainBackupCommands.FullPath(place) : null;
         if (parse.GetValue(_directory) is not { } path)
         {
             if ((identity ?? tenantKeys) is not null) throw Failure.Invalid("--identity and --tenant-keys apply only with --backup.");
-            return (onCores, () => WarnAsync(session, cancel));
+            return (plan.Events, () => WarnAsync(session, cancel));
         }
 
         if (session.FindOperator() is not { Tenant: null, Role: OperatorRole.Admin })
             throw Failure.NotDone("--backup requires an administrator's key of the provider.");
         if (!WholeValues.TryParse(query.Condition!, query.Filter, out var selection, out var error)) throw Failure.Invalid(error);
-        var (directory, range) = (DomainBackupCommands.FullPath(path), TimeRange.Of(parse));
+        var directory = DomainBackupCommands.FullPath(path);
         try
         {
             IErasableBackup backup = EventExport.IsDomainBackup(directory)
                 ? new ErasableDomainBackup(session, directory, identity, tenantKeys)
                 : new ErasableArchiveBackup(session, directory);
             var erasure = new BackupErasure(session, directory, backup);
-            var events = await erasure.AddEventsAsync(selection, range.Since, range.Until, onCores, cancel);
+            var events = await erasure.AddEventsAsync(selection, plan.Period, plan.Events, cancel);
             return (events, () => FinishAsync(session, directory, erasure, cancel));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidDataException)

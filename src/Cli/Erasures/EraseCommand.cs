@@ -37,6 +37,8 @@ internal static class EraseCommand
             where, reason, yes, json, new TenantOption(), ErasureStatusCommand.Create(),
         };
         TimeRange.AddTo(command, "events");
+        var clock = new ClockOptions().Clock;
+        command.Add(clock);
         var backup = new BackupErasureOptions();
         backup.AddTo(command);
         command.Bind(async (parse, session, cancel) =>
@@ -52,8 +54,10 @@ internal static class EraseCommand
                 throw Failure.NotDone($"An erasure requires the role admin, which {user.Id} does not have.");
             var range = TimeRange.Of(parse);
             await AwaitEarlierAsync(session, cancel);
-            var plan = await ErasurePlan.SearchAsync(session, query, (range.Since, range.Until), session.Say, cancel);
-            (plan.Events, var finishBackup) = await backup.SearchAsync(parse, session, query, plan.Events, cancel);
+            var period = new ErasurePeriod(range.Since, range.Until);
+            if (parse.GetResult(clock) is { Implicit: false }) period = period with { Clock = parse.GetValue(clock) };
+            var plan = await ErasurePlan.SearchAsync(session, query, period, session.Say, cancel);
+            (plan.Events, var finishBackup) = await backup.SearchAsync(parse, session, query, plan, cancel);
             if (plan.Selection.IsNamedIn(parse.GetValue(reason)!))
                 throw Failure.Invalid("--reason: it contains a value to erase, which the ledger would keep. Use a request number instead.");
             await plan.CompleteAsync(cancel);

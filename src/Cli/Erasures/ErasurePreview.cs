@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -15,7 +16,7 @@ internal static class ErasurePreview
 
     public static async Task ShowAsync(DomainSession session, ErasurePlan plan, CancellationToken cancel)
     {
-        if (plan.Events.Count > 0) await ShowEventsAsync(session, plan.Events, cancel);
+        if (plan.Events.Count > 0) await ShowEventsAsync(session, plan.Events, plan.Period.Clock, cancel);
         foreach (var line in ValuePreview.Describe(plan.Selection)) session.Say(line);
         ShowOthers(session, plan.Others);
         if (plan.IsEmpty) return;
@@ -39,15 +40,19 @@ internal static class ErasurePreview
         foreach (var place in places) session.Say($"  {EventText.Printable(place)}");
     }
 
-    private static async Task ShowEventsAsync(DomainSession session, List<EventToErase> events, CancellationToken cancel)
+    private static async Task ShowEventsAsync(
+        DomainSession session, List<EventToErase> events, SearchClock clock, CancellationToken cancel)
     {
-        var (first, last) = (Rfc3339.ToString(events.Min(one => one.Arrival)), Rfc3339.ToString(events.Max(one => one.Arrival)));
-        session.Say(Invariant($"Events to erase: {events.Count}, received from {first} to {last}. The newest:"));
-        foreach (var id in events.TakeLast(NewestEvents).Select(one => one.Id))
+        var (first, last) = (Rfc3339.ToString(events.Min(TimeOf)), Rfc3339.ToString(events.Max(TimeOf)));
+        var from = clock == SearchClock.Arrival ? "received from" : "from";
+        session.Say(Invariant($"Events to erase: {events.Count}, {from} {first} to {last}. The newest:"));
+        foreach (var id in events.OrderBy(TimeOf).TakeLast(NewestEvents).Select(one => one.Id))
         {
             var found = await session.Cores.QueryAsync(FeedApi.Event, new(id.Edge, id.Incarnation, id.Seq, id.Index), cancel);
-            if (found is not null) session.Say($"  {EventLine.Of(Encoding.UTF8.GetString(found.Utf8.Span))}");
+            if (found is not null) session.Say($"  {EventLine.Of(Encoding.UTF8.GetString(found.Utf8.Span), clock)}");
         }
+
+        long TimeOf(EventToErase one) => clock == SearchClock.Arrival ? one.Arrival : one.Time;
     }
 
     private static void ShowOthers(DomainSession session, OtherEvents others)

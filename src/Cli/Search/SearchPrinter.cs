@@ -136,7 +136,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private string LineOf(string json)
     {
-        var line = EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone, _highlighter);
+        var line = EventLine.Of(json, request.Clock, request.Zone, _highlighter);
         return _all is null ? line : $"{JsonElement.Parse(json).GetProperty(TenantField.Name)} {line}";
     }
 

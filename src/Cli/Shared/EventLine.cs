@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Massif.Client;
 using Massif.Events;
 using Massif.Query.Highlights;
 
@@ -12,13 +13,11 @@ internal static class EventLine
 
     /// <summary>Returns an event as one line: time, edge, host, application, message.</summary>
     /// <param name="json">The event.</param>
-    /// <param name="asRulesSeeIt">
-    /// True for the time that the rules use: the time of the edge, or for a replayed event the time in the line. False always gives
-    /// the time in the line.
-    /// </param>
+    /// <param name="clock">The clock of its time.</param>
     /// <param name="zone">The zone in which to show the time; null for UTC.</param>
     /// <param name="highlighter">What to show in color; null for nothing.</param>
-    public static string Of(string json, bool asRulesSeeIt = false, TimeZoneInfo? zone = null, Highlighter? highlighter = null)
+    public static string Of(
+        string json, SearchClock clock = SearchClock.Event, TimeZoneInfo? zone = null, Highlighter? highlighter = null)
     {
         using var document = JsonDocument.Parse(json);
         var fields = document.RootElement;
@@ -31,10 +30,8 @@ internal static class EventLine
             fields.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
                 ? Output.Printable(value.GetString()!)
                 : "-";
-        var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
-            && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
-        var time = asRulesSeeIt && !isReplayed ? "event.created" : "@timestamp";
-        var origin = $"{InZone(Text(time), zone)} {Text("event.id").Split('/')[0]} {Marked("host.name")}";
+        var time = FoundTimes.Of(fields).On(clock) is [_, ..] known ? Output.Printable(known) : "-";
+        var origin = $"{InZone(time, zone)} {Text("event.id").Split('/')[0]} {Marked("host.name")}";
         if (Text("event.dataset") == ProbeFinding.Dataset)
         {
             var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";

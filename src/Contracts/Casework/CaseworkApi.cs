@@ -94,9 +94,13 @@ public sealed record CaseAttachment(
     /// <summary>Gets when its latest event arrived. While the case is open, the archives keep that period.</summary>
     public long? Last { get; init; }
 
+    /// <summary>Gets whether the range selects by when events happened, and not by arrival. Absent before feature level 5.</summary>
+    public bool? ByEventTime { get; init; }
+
     /// <summary>Returns whether both name the same event or search. The times of arrival only describe it.</summary>
     public bool Equals(CaseAttachment? other) =>
-        other is not null && (Event, Query, Since, Until, Count) == (other.Event, other.Query, other.Since, other.Until, other.Count);
+        other is not null && (Event, Query, Since, Until, Count) == (other.Event, other.Query, other.Since, other.Until, other.Count)
+        && ByEventTime == other.ByEventTime;
 
     /// <inheritdoc />
     public override int GetHashCode() => HashCode.Combine(Event, Query, Since, Until, Count);

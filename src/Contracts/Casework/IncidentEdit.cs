@@ -47,8 +47,9 @@ public sealed record IncidentEdit(
         _ => "one decision attaches, detaches or merges 1 to 100 items, or splits off 1 to 1,000 alarms",
     };
 
-    /// <summary>Returns whether its text has a member that requires <see cref="Feature.WholeHolds"/>, even as null.</summary>
-    public bool NamesArrivals(string text) => MembersOfAttachments(text).Any(one => one.Name is "first" or "last");
+    /// <summary>Returns whether its text has a member that requires the level of <see cref="Feature.WholeHolds"/>, even as null.</summary>
+    public bool NamesArrivals(string text) =>
+        MembersOfAttachments(text).Any(one => one.Name is "first" or "last" or "by_event_time");
 
     /// <summary>Returns the code of its entry in the case.</summary>
     public Change Note() => Change.Of($"case.{Do}", ("count", Ids?.Count ?? Attachments!.Count), ("ids", Ids?.Take(8)));

@@ -24,6 +24,9 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
     /// <remarks>The replicated state checks the events' arrival. Only a voter knows the own time of each.</remarks>
     public IReadOnlyList<LegalHold> Holds { get; init; } = [];
 
+    /// <inheritdoc cref="TraceCollector.CountsByArrival"/>
+    public bool CountsByArrival { get; init; }
+
     /// <summary>Returns the vote.</summary>
     /// <param name="stored">What the tenant's archive has at the position.</param>
     /// <param name="item">The batch as it was sealed; null if this core has no seal for the position.</param>
@@ -57,9 +60,9 @@ public sealed class BatchVoter(ErasedEvents named, string tenant, Redactions ear
     /// <summary>Returns the vote on a position at which a seal lists no batch.</summary>
     public BatchVote VoteOnNothing() => Without(BatchFinding.Misnamed);
 
-    private static Found ListEvents(List<PlacedBatch> parts, HashSet<ushort> wanted)
+    private Found ListEvents(List<PlacedBatch> parts, HashSet<ushort> wanted)
     {
-        var found = new Found([], new());
+        var found = new Found([], new() { CountsByArrival = CountsByArrival });
         foreach (var part in parts.Select(Unpack))
         {
             if (!BatchReader.TryOpen(part.Batch.Span, out var batch, out _)) continue;

@@ -79,7 +79,7 @@ internal sealed class ErasureVotes(
         if (!earlier.HasAllFrom(tenant.Name, named.Position))
             earlier = _unpruned ??= await earlier.CompleteFromAsync(ledger.ReadChecked(), tenant.Name, named.Position, cancel);
         var holds = ledger.Domain.Has(Feature.WholeHolds) ? holdsOf(erasure.Tenant) : [];
-        var voter = new BatchVoter(named, tenant.Name, earlier) { Holds = holds };
+        var voter = new BatchVoter(named, tenant.Name, earlier) { Holds = holds, CountsByArrival = !ledger.Domain.Has(Feature.EventTimes) };
         var (seal, batches) = await FindSealAsync(named.Position, cancel);
         var item = batches?.FirstOrDefault(batch => batch.Position == named.Position);
         if (item is null && batches is not null && seal.First <= named.Position) return voter.VoteOnNothing();

@@ -67,6 +67,7 @@ internal sealed class HeldQuotes(LedgerReader reader, string tenant, IReadOnlyLi
     {
         var (first, last) = (TimeOf(alarm, "first", unknown: 0), TimeOf(alarm, "last", unknown: long.MaxValue));
         var isReplayed = alarm.GetProperty("replayed").GetBoolean();
-        return holds.Any(hold => HeldAlarms.Covers(hold, TextsOf(alarm, "channels"), first, last, isReplayed));
+        var late = alarm.TryGetProperty("late_seconds", out var seconds) ? seconds.GetInt64() : 0;
+        return holds.Any(hold => HeldAlarms.Covers(hold, TextsOf(alarm, "channels"), first, last, isReplayed, late));
     }
 }

@@ -36,11 +36,14 @@ internal sealed class HeldAlarms(AlarmStore store, AgreedHolds holds)
     public bool Contains(Alarm alarm) => holds.Current.Holds.Any(hold => Covers(hold, alarm));
 
     /// <summary>Returns whether a hold covers an alarm, given its channels and the period of its events.</summary>
-    /// <remarks>Holds go by arrival. Of replayed events, an alarm knows only that they arrived after their own times.</remarks>
-    public static bool Covers(LegalHold hold, IEnumerable<string> channels, long first, long last, bool isReplayed) => channels
-        .Select(channel => ErasedEvents.ChannelOnHold(ErasedEvents.NameOf(channel)))
-        .Any(channel => hold.Covers(channel, first, isReplayed ? long.MaxValue : last));
+    /// <remarks>The period lasts until they arrived. Of replayed events, an alarm knows only that this was after their times.</remarks>
+    public static bool Covers(LegalHold hold, IEnumerable<string> channels, long first, long last, bool isReplayed, long lateSeconds)
+    {
+        var arrived = lateSeconds > 0 ? long.CreateSaturating(last + ((lateSeconds + Int128.One) * 1_000_000_000)) : last;
+        return channels.Select(channel => ErasedEvents.ChannelOnHold(ErasedEvents.NameOf(channel)))
+            .Any(channel => hold.Covers(channel, first, isReplayed ? long.MaxValue : arrived));
+    }
 
     private static bool Covers(LegalHold hold, Alarm alarm) =>
-        Covers(hold, alarm.Channels, alarm.First, alarm.Last, alarm.Replayed);
+        Covers(hold, alarm.Channels, alarm.First, alarm.Last, alarm.Replayed, alarm.Timing.LateSeconds);
 }

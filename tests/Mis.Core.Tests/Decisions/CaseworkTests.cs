@@ -217,6 +217,7 @@ public sealed class CaseworkTests
     {
         _rig = new(FeatureLevels.Level4);
         Assert.Equal(Invalid, Edit(new(Attach, Raise(), Attachments: [Search with { First = 1, Last = 2 }])));
+        Assert.Equal(Invalid, Edit(new(Attach, Raise(), Attachments: [Search with { ByEventTime = true }])));
     }
 
     [Fact]

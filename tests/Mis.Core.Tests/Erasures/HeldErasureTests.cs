@@ -1,5 +1,7 @@
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Replicated.Erasures;
@@ -54,6 +56,31 @@ public sealed class HeldErasureTests
         for (var core = 1; core <= 4; core++) _rig.Post(core, new(0, [], new($"core{core}", leaf, leaf), []));
         AddHold("after", since: 0);
         Assert.Null(Holds[1].EarlierErasures);
+    }
+
+    [Fact]
+    public void A_hold_covers_a_late_alarm_from_when_its_events_arrived()
+    {
+        var earlier = _rig.Send(FakeReplica.Logins(_rig.Second - 3_600, 1, channel: "events"), 1);
+        AddHold("case", _rig.Second + 1);
+        _rig.Send(FakeReplica.Logins(_rig.Second - 3_600, 1, channel: "events"), 1);
+        _rig.Erase(earlier);
+        Assert.Contains("the legal hold case covers an alarm", _rig.Last.Refusal, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, 7_200)]
+    [InlineData(false, 3_600)]
+    public void The_traces_of_a_late_event_begin_at_its_own_time_only_where_the_rules_use_that(bool countsByArrival, long first)
+    {
+        const long Second = 1_000_000_000;
+        var (draft, encoded, traces) = (new EventDraft(), new EncodedEvent(), new TraceCollector { CountsByArrival = countsByArrival });
+        draft.Reset("late"u8);
+        (draft.Time, draft.TimeObserved) = (3_600 * Second, 7_200 * Second);
+        encoded.Set(draft);
+        traces.Add(encoded.View);
+        var found = traces.Finish(7_200 * Second);
+        Assert.Equal((first * Second, 7_200 * Second), (found.First, found.Last));
     }
 
     private void AddHold(string name, long since) => Assert.Null(
