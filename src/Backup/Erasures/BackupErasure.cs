@@ -57,7 +57,7 @@ internal sealed class BackupErasure(DomainSession session, string directory, IEr
             Where = selection.Filter,
             Since = NanosecondsOf(period.Since) ?? long.MinValue,
             Until = NanosecondsOf(period.Until) ?? long.MaxValue,
-            Clock = period.Clock == SearchClock.Event ? EventClock.Own : EventClock.Arrival,
+            Clock = period.Clock == SearchClock.Event ? EventClock.Event : EventClock.Arrival,
         };
         _found = await Task.Run(() => _search.Find(_question, selection, cancel), cancel);
 

@@ -54,8 +54,7 @@ internal static class EraseCommand
                 throw Failure.NotDone($"An erasure requires the role admin, which {user.Id} does not have.");
             var range = TimeRange.Of(parse);
             await AwaitEarlierAsync(session, cancel);
-            var period = new ErasurePeriod(range.Since, range.Until);
-            if (parse.GetResult(clock) is { Implicit: false }) period = period with { Clock = parse.GetValue(clock) };
+            var period = new ErasurePeriod(range.Since, range.Until, parse.GetValue(clock));
             var plan = await ErasurePlan.SearchAsync(session, query, period, session.Say, cancel);
             (plan.Events, var finishBackup) = await backup.SearchAsync(parse, session, query, plan, cancel);
             if (plan.Selection.IsNamedIn(parse.GetValue(reason)!))
