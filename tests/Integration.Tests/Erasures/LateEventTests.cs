@@ -1,3 +1,5 @@
+using Massif.Client;
+
 namespace Massif.Integration.Tests.Erasures;
 
 /// <summary>Erasures, holds and cases with events that arrive hours after they happened.</summary>
