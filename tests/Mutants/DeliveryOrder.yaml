@@ -92,3 +92,9 @@
   replicas: 4
   violates: [DeliveryOrder]
   seed: 0
+- name: The wait for a scheduled run makes the alarms that count it late
+  patches:
+    - file: src/Cep/Engine/AlarmPublisher.cs
+      find: 'Now - ScheduleDelay'
+      replace: 'Now'
+  test: ScheduledBlockTests.The_wait_for_a_run_does_not_end_an_attack

@@ -20,6 +20,9 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
     /// <inheritdoc cref="CorrelationEngine.LatestTime"/>
     public long Now { get; set; } = EventTime.Max;
 
+    /// <summary>Gets or sets how long the alarm that is being counted has waited for its scheduled run. That is no lateness.</summary>
+    public long ScheduleDelay { get; set; }
+
     /// <summary>Gets the number of alarms that it has raised.</summary>
     public long Raised { get; private set; }
 
@@ -152,5 +155,5 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
     }
 
     private AlarmTiming TimingOf(Rule rule, in Occurrence latest) =>
-        limits.CountsByArrival ? default : AlarmTiming.Of(latest.Time + WaitOf(rule), Now);
+        limits.CountsByArrival ? default : AlarmTiming.Of(latest.Time + WaitOf(rule), Now - ScheduleDelay);
 }

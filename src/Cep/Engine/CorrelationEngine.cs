@@ -205,7 +205,9 @@ public sealed class CorrelationEngine
         if (alarm.Replayed || !_limits.CountsByArrival) time = alarm.Last;
         var last = new Occurrence(Math.Min(time, LatestTime), stream: 0, newest.Seq, newest.Index, count: 1, value: 0);
         _publisher.Uncounted.Enqueue(new(alarm, last, new(alarm.Stream, alarm.Channels[0])));
+        _publisher.ScheduleDelay = alarm.Timing.LateSeconds == 0 ? LatestTime - last.Time : 0;
         CountAlarms(output);
+        _publisher.ScheduleDelay = 0;
     }
 
     /// <summary>Adapts restored cases to changed rules, which can withdraw predictions. The next batch or time does it too.</summary>

@@ -63,6 +63,23 @@ public sealed class ScheduledBlockTests
         }
     }
 
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(3 * 3_600, true)]
+    public async Task The_wait_for_a_run_does_not_end_an_attack(long lateSeconds, bool isOver)
+    {
+        using var rig = new ScheduleRig();
+        var hourly = Rule($"failed | {OfAddress} | where count > 0", "source.ip").Replace("10s", "1h", StringComparison.Ordinal);
+        Assert.Null(rig.Deploy(hourly, Block));
+        await rig.ConfirmAsync();
+        await rig.RunAfterAsync(3_600);
+        rig.Send(["ann"], lateSeconds: lateSeconds);
+        await rig.RunAfterAsync(3_000);
+        await rig.RunAfterAsync(600);
+        rig.Wait(5);
+        Assert.Equal([("r", isOver), ("block", isOver)], rig.Alarms.Select(alarm => (alarm.RuleId, alarm.Timing.IsOver)));
+    }
+
     [Fact]
     public async Task Replayed_events_raise_a_replayed_alarm_which_hides_no_live_one()
     {
