@@ -150,7 +150,11 @@ internal sealed class CaseReader(VotingClient cores)
         if (query.Error is { } error) throw Failure.Invalid($"The query is invalid: {error}");
         var request = new SearchRequest
         {
-            Where = query.Condition, Clock = ClockOf(search), Since = search.Since, Until = search.Until, Limit = 2_000,
+            Where = query.Condition,
+            Clock = ClockOf(search),
+            Since = search.Since,
+            Until = search.Until,
+            Limit = 2_000,
         };
         do
         {

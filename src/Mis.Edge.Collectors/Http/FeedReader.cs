@@ -10,7 +10,6 @@ internal sealed class FeedReader
     private const int PagesPerRound = 50; // Then the other feeds have their turn.
     private const int CaughtUpSeconds = 60;
 
-    private readonly PollerOptions _options;
     private readonly FeedOptions _feed;
     private readonly ServiceClient _client;
     private readonly PollerPosition _positions;
@@ -23,7 +22,7 @@ internal sealed class FeedReader
 
     public FeedReader(PollerOptions options, FeedOptions feed, ServiceClient client, PollerPosition positions)
     {
-        (_options, _feed, _client, _positions, _position) = (options, feed, client, positions, positions[feed]);
+        (_feed, _client, _positions, _position) = (feed, client, positions, positions[feed]);
         _planner = new(feed, _position, positions.History);
         _records = new(options, feed);
         _content = feed.Content is null ? null : new(feed, client, positions, _records);
