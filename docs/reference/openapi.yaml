@@ -4622,7 +4622,8 @@ components:
           description: When its latest event arrived. While the case is open, the archives keep that period.
         by_event_time:
           type: boolean
-          description: Whether the range selects by when events happened, and not by arrival. Absent before feature level 5.
+          description: Whether the range selects by when events happened, and not by arrival. Absent before feature level
+            5.
     CaseEntry:
       type: object
       description: One decision about an incident.

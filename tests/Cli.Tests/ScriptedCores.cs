@@ -86,8 +86,11 @@ public abstract class ScriptedCores : IAsyncLifetime, IDisposable, ITerminal
 
     private protected DomainSession Open(bool isDryRun = false)
     {
-        var options = ClientOptions.For(Domain, _configs[0].Identity.Certificate, DomainTenant.DefaultName)
-            with { Timeout = Wait.Hang, LongestTimeout = Wait.Hang };
+        var options = ClientOptions.For(Domain, _configs[0].Identity.Certificate, DomainTenant.DefaultName) with
+        {
+            Timeout = Wait.Hang,
+            LongestTimeout = Wait.Hang,
+        };
         _sessions.Add(new(this, _root["domain"], options, Domain) { IsDryRun = isDryRun, Time = _time });
         return _sessions[^1];
     }

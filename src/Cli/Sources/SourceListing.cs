@@ -39,7 +39,11 @@ internal sealed class SourceListing(
     {
         var events = new SearchRequest
         {
-            Where = SourceEvents.Logs, Clock = SearchClock.Arrival, Since = range.Since, Until = range.Until, Limit = PageMax,
+            Where = SourceEvents.Logs,
+            Clock = SearchClock.Arrival,
+            Since = range.Since,
+            Until = range.Until,
+            Limit = PageMax,
         };
         var totals = await ReadTotalsAsync(SourceTotals.Request(events, Keys, $"{Names} | sort {Orders[order]}"));
         var end = range.Until < now ? range.Until.Value : now;

@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Events;
-using Massif.Query;
 
 namespace Massif.Simulation;
 

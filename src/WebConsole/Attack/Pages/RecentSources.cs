@@ -37,7 +37,11 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
     {
         var range = new SearchRequest
         {
-            Kind = SearchKind.Values, Clock = SearchClock.Arrival, Since = since, Limit = MaxValues, IsUrgent = true,
+            Kind = SearchKind.Values,
+            Clock = SearchClock.Arrival,
+            Since = since,
+            Limit = MaxValues,
+            IsUrgent = true,
         };
         var answer = await client.SearchAsync(range with { Field = KindCondition.Program }, default);
         if (answer.Read()?.Values is not { } programs)
