@@ -119,8 +119,8 @@ internal sealed class SourceClock(SourceName name)
 
         if (!_offsets.Add(offset, arrival)) return;
 
-        // A queue that drains slowly looks steady for a while.
-        var (moments, seconds) = hasJumped || offset > 0 ? (3, 3) : zone is null ? (5, 30) : (4, 5);
+        // A queue that drains slowly looks steady for a while. It is the likely cause if the lines follow punctual ones in order.
+        var (moments, seconds) = hasJumped || offset > 0 ? (3, 3) : IsConfirmed ? (5, 600) : zone is null ? (5, 30) : (4, 5);
         if (!_offsets.Lasts(moments, seconds * Second)) return;
         if (zone is not null) Zone = zone == assumed ? null : zone;
         OnPunctual(arrival, zone is null ? (long)Math.Round((double)_offsets.Greatest / Second) * Second : 0);

@@ -63,6 +63,9 @@ public sealed class SourceClocks(int limit)
         clock.Previous = time;
         if (time == read && clock.TryTakePunctual(read, arrival)) return false;
         var assumed = isLocal ? AssumedZone(view, context, time) : null;
+
+        // In the hour that the machine's zone skips in spring, the time was read with the earlier offset.
+        if (time + ((assumed - clock.Zone) * Minute) > arrival + Minute) assumed = AssumedZone(view, context, time - (60 * Minute));
         decision = clock.Take(time, arrival, assumed, (flags & EventFlags.YearAssumed) != 0);
         if (assumed is not null) decision = decision with { ZoneMinutes = clock.UncertainZone, IsZoneLearned = clock.Zone is not null };
         return decision != new TimeDecision(read);

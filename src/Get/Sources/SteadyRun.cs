@@ -1,10 +1,14 @@
 namespace Massif.Get.Sources;
 
 /// <summary>Consecutive lines with the same offset from arrival. Times are in nanoseconds.</summary>
-/// <remarks>Lines that arrive together count once, so a batch is no run. A few other lines do not end it.</remarks>
+/// <remarks>
+/// Lines that arrive together count once, so a batch is no run. A shipper holds lines for some seconds, so the run consists of those that
+/// have waited least. A few other lines do not end it.
+/// </remarks>
 internal struct SteadyRun
 {
     private const long Jitter = 1_500_000_000; // Most timestamps have whole seconds.
+    private const long WaitMax = 15_000_000_000; // Beats flush every 10 seconds.
     private const long MomentMin = 250_000_000;
     private const int CreditMax = 8;
 
@@ -24,7 +28,8 @@ internal struct SteadyRun
             return true;
         }
 
-        if ((_credit -= 2) > 0) return false;
+        var isNear = _credit > 0 && Math.Abs(value - _first) <= WaitMax;
+        if (isNear ? value < _first : (_credit -= 2) > 0) return false;
         (_first, Greatest, _began, _lastMoment, _moments, _credit) = (value, value, arrival, arrival, 1, 1);
         return true;
     }

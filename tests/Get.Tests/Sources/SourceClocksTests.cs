@@ -56,6 +56,39 @@ public sealed class SourceClocksTests
     }
 
     [Fact]
+    public void A_shipper_that_flushes_every_ten_seconds_shows_its_zone_and_its_clock()
+    {
+        for (var time = 0; time < 60; time++)
+        {
+            var flush = ((time / 10) + 1) * 10;
+            Take(flush, Bsd(time - (5 * Hour)));
+            Take(flush, Iso(time - Day), "set-back");
+        }
+
+        Assert.Equal(65, Take(70, Bsd(65 - (5 * Hour))));
+        Assert.InRange(Assert.Single(_clocks.TakeReports()).OffsetSeconds!.Value, -Day - 2, -Day);
+    }
+
+    [Fact]
+    public void A_queue_that_slowly_drains_past_a_whole_hour_is_no_zone()
+    {
+        Take(0, Bsd(0));
+        for (var i = 0; i < 600; i++) Assert.Equal(i + (i / 25), Take(Hour + 10 + i, Bsd(i + (i / 25))));
+        Assert.Empty(_clocks.Zones);
+        Assert.Empty(_clocks.TakeReports());
+    }
+
+    [Fact]
+    public void A_learned_zone_holds_in_the_hour_that_the_machine_skips()
+    {
+        _start = new(2027, 3, 28, 1, 50, 0, DateTimeKind.Utc);
+        _context = _context with { DefaultOffsetMinutes = 60, Zones = new(TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin")) };
+        for (var now = 0; now < 10; now++) Take(now, Bsd(now));
+        for (var now = 10; now < 3 * Hour; now += 60) Assert.Equal(now - 3, Take(now, Bsd(now - 3)));
+        Assert.Empty(_clocks.TakeReports());
+    }
+
+    [Fact]
     public void Two_hosts_with_one_name_have_their_own_zones()
     {
         for (var now = 0; now < 10; now++) (_, _) = (From(1, now, 9), From(2, now, -5));

@@ -79,10 +79,11 @@ public sealed class OtlpDestinationTests
         const string Old = "1794902400000000000", Recent = "1795176001000000000";
         await using var receiver = await HttpReceiver.StartAsync(request => Times(request).Contains(Old) ? new(400, error) : new(200, ""));
         await using var destination = await Block.OpenAsync(new OtlpDestinationOptions(Block.To(receiver)));
-        var records = Samples.Records(new OtelFormat(), "<13>1 2026-11-17T08:00:00Z h app - - - late", Samples.FailedLogin);
+        const string Late = "<13>1 2026-11-17T08:00:00Z h app - - - late";
+        var records = Samples.Records(new OtelFormat(), Late, Late, Samples.FailedLogin);
         Assert.Same(WriteResult.Taken, await destination.WriteAsync(records, default));
-        Assert.Equal([$"{Samples.Received}", Recent], Times(receiver.Requests.Last()));
-        var own = RecordsOf(receiver.Requests.Last())[0].GetProperty("attributes").EnumerateArray().Last();
+        Assert.Equal([Recent, $"{Samples.Received}", $"{Samples.Received + 1}"], Times(receiver.Requests.Last()));
+        var own = RecordsOf(receiver.Requests.Last())[1].GetProperty("attributes").EnumerateArray().Last();
         Assert.Equal("""{"key":"massif.time.event","value":{"stringValue":"2026-11-17T08:00:00.000000000Z"}}""", own.GetRawText());
 
         static List<string> Times(Request request) => RecordsOf(request).ConvertAll(one => one.GetProperty("timeUnixNano").GetString()!);

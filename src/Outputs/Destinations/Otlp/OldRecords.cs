@@ -13,7 +13,7 @@ internal static partial class OldRecords
     /// <summary>The attribute with the time that a record has lost.</summary>
     public const string Attribute = "massif.time.event";
 
-    private const long Second = 1_000_000_000;
+    private const long Second = 1_000_000_000, ReorderedFrom = 600 * Second;
 
     /// <summary>Returns the time before which a response rejects records; null if it names none.</summary>
     public static long? LimitIn(HttpAnswer answer) => answer.BlamesContents
@@ -24,18 +24,30 @@ internal static partial class OldRecords
         : null;
 
     /// <summary>Returns a LogRecord with a time that a limit allows, and its own in an attribute; null if it needs no other.</summary>
-    public static string? Redate(ReadOnlySpan<byte> logRecord, long limit, DateTimeOffset now)
+    /// <remarks>Loki ignores a record with the time and body of another, so the record's number is added in nanoseconds.</remarks>
+    public static string? Redate(ReadOnlySpan<byte> logRecord, int number, long limit, DateTimeOffset now)
     {
         var record = JsonNode.Parse(logRecord)!.AsObject();
         if ((TimeOf("timeUnixNano") ?? TimeOf("observedTimeUnixNano")) is not { } time || time >= limit) return null;
         var sent = TimeOf("observedTimeUnixNano") is { } arrival && arrival >= limit ? arrival : NanosecondsOf(now);
-        record["timeUnixNano"] = sent.ToString(CultureInfo.InvariantCulture);
+        record["timeUnixNano"] = (sent + number).ToString(CultureInfo.InvariantCulture);
         if (record["attributes"] is not JsonArray attributes) record["attributes"] = attributes = [];
         JsonNode value = new JsonObject { ["stringValue"] = Rfc3339.ToString(time) };
         attributes.Add((JsonNode)new JsonObject { ["key"] = Attribute, ["value"] = value });
         return record.ToJsonString();
 
         long? TimeOf(string name) => long.TryParse(record[name]?.ToString(), CultureInfo.InvariantCulture, out var own) ? own : null;
+    }
+
+    /// <summary>Returns the record to send first. Loki's limit follows the newest one, and must not move past a stored record.</summary>
+    public static int FirstOf(IReadOnlyList<OutputRecord> records, int from, int to)
+    {
+        var newest = from;
+        for (var index = from; index < to; index++)
+            if (records[index].Time > records[newest].Time) newest = index;
+        for (var index = from; index < newest; index++)
+            if (records[index].Time < records[newest].Time - ReorderedFrom) return newest;
+        return from;
     }
 
     private static long NanosecondsOf(DateTimeOffset time) =>

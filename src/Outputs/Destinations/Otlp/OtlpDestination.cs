@@ -47,11 +47,12 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
     private async Task<PartRefusal?> SendAsync(
         IReadOnlyList<OutputRecord> records, int from, int to, List<RefusedRecord> refused, CancellationToken cancel)
     {
-        var answer = await PostAsync(records, from, to, oldest: null, cancel);
+        var now = time.GetUtcNow();
+        var answer = await PostAsync(records, from, to, oldest: null, now, cancel);
 
         // Loki has stored the other records, and ignores their repetition. Its limit moves with each record that it stores.
         for (var (attempt, oldest) = (0, 0L); attempt < RedatingsMax && OldRecords.LimitIn(answer) is { } named; attempt++)
-            answer = await PostAsync(records, from, to, oldest = Math.Max(oldest, named), cancel);
+            answer = await PostAsync(records, from, to, oldest = Math.Max(oldest, named), now, cancel);
         if (_http.Judge(answer) is { } refusal) return refusal;
         var partial = PartialSuccess.Of(answer.Body);
 
@@ -63,16 +64,18 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
         return null;
     }
 
-    private Task<HttpAnswer> PostAsync(IReadOnlyList<OutputRecord> records, int from, int to, long? oldest, CancellationToken cancel)
+    private Task<HttpAnswer> PostAsync(
+        IReadOnlyList<OutputRecord> records, int from, int to, long? oldest, DateTimeOffset now, CancellationToken cancel)
     {
         _body.ResetWrittenCount();
         _body.Write(Begin);
         _body.Write(BeginScope);
-        for (var index = from; index < to; index++)
+        var first = OldRecords.FirstOf(records, from, to);
+        foreach (var index in Enumerable.Range(from, to - from).Where(other => other != first).Prepend(first))
         {
-            if (index > from) _body.Write(","u8);
+            if (index != first) _body.Write(","u8);
             var record = records[index].Bytes.Span;
-            var redated = oldest is null ? null : OldRecords.Redate(record, oldest.Value, time.GetUtcNow());
+            var redated = oldest is null ? null : OldRecords.Redate(record, index, oldest.Value, now);
             _body.Write(redated is null ? record : Encoding.UTF8.GetBytes(redated));
         }
 
