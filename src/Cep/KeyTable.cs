@@ -212,7 +212,8 @@ internal sealed class KeyTable
     public long DueOf(in Occurrence waiting)
     {
         const long Second = 1_000_000_000;
-        return (Math.Max(waiting.Time + _rule.WindowNanoseconds, waiting.Arrival) / Second * Second) + Second;
+        var begin = Math.Max(waiting.Time, waiting.Arrival - CorrelationEngine.AnswerDelayNanoseconds); // Its answer may be as late.
+        return ((begin + _rule.WindowNanoseconds) / Second * Second) + Second;
     }
 
     /// <summary>Updates <see cref="NextDue"/> after events have stopped waiting.</summary>

@@ -105,11 +105,32 @@ public sealed class LateEventTests
     public void A_late_event_gives_its_answer_time_to_arrive()
     {
         var test = Start(TestBatches.Rule(threshold: 1) with { Unless = Success }).Take(Late(Now - Hour), Late(Now - Hour, "192.0.2.2"));
-        test.Engine.LatestTime += 4 * Second;
+        test.Engine.LatestTime += 50 * Second;
         test.Engine.OnTime(test);
-        test.Take(Succeeded(Now - Hour + 30)).Engine.LatestTime += 3 * Second;
+        test.Take(Succeeded(Now - Hour + 50)).Engine.LatestTime += 12 * Second;
         test.Engine.OnTime(test);
         Assert.Equal("192.0.2.2", Assert.Single(test.Alarms).Key[0].Value);
+    }
+
+    [Fact]
+    public void The_answers_of_a_backlog_do_not_displace_an_event_that_waits()
+    {
+        var test = Start(TestBatches.Rule(threshold: 1) with { Unless = Success }, new() { OccurrencesPerKey = 16 }).Take(Late(Now - Day));
+        for (var i = 1; i <= 40; i++) test.Take(Late(Now - Day + (200 * i)), Succeeded(Now - Day + (200 * i) + 1));
+        test.Engine.LatestTime += Hour * Second;
+        test.Engine.OnTime(test);
+        Assert.Equal((Now - Day) * Second, Assert.Single(test.Alarms).First);
+    }
+
+    [Fact]
+    public void A_closed_alarm_does_not_absorb_an_open_one()
+    {
+        var test = Start(TestBatches.Rule(threshold: 1, window: 10, close: 60)).Take(Late(Now - 100), Late(Now));
+        test.Closed = test.Alarms[0].Id;
+        test.Take(Late(Now - 50)).Engine.Finish(test);
+        Assert.Equal(
+            [(test.Alarms[0].Id, AlarmWithdrawal.Merged, 1), (test.Alarms[1].Id, AlarmWithdrawal.None, 3)],
+            test.Changes.Select(alarm => (alarm.Id, alarm.Timing.Withdrawal, alarm.Count)));
     }
 
     [Fact]

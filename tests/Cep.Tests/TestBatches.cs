@@ -104,7 +104,11 @@ internal sealed class TestEngine(RuleDefinition rule, CorrelationLimits? limits 
     /// <summary>Gets the later revisions.</summary>
     public List<Alarm> Changes { get; } = [];
 
+    public AlarmId? Closed { get; set; }
+
     public void OnAlarm(Alarm alarm) => (alarm.Revision == 1 ? Alarms : Changes).Add(alarm);
+
+    public bool IsClosed(AlarmId alarm) => alarm == Closed;
 
     /// <summary>Processes each event in a separate batch.</summary>
     public TestEngine Take(params TestEvent[] events)

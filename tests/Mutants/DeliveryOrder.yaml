@@ -56,8 +56,8 @@
 - name: A late event does not wait for its answer
   patches:
     - file: src/Cep/KeyTable.cs
-      find: '_rule.WindowNanoseconds, waiting.Arrival)'
-      replace: '_rule.WindowNanoseconds, waiting.Time)'
+      find: 'Math.Max(waiting.Time, waiting.Arrival - '
+      replace: 'Math.Min(waiting.Time, waiting.Arrival - '
   test: LateEventTests.A_late_event_gives_its_answer_time_to_arrive
 - name: An alarm that is raised again has the same ID
   patches:
@@ -98,3 +98,27 @@
       find: 'Now - ScheduleDelay'
       replace: 'Now'
   test: ScheduledBlockTests.The_wait_for_a_run_does_not_end_an_attack
+- name: A closed alarm absorbs an open one
+  patches:
+    - file: src/Cep/Engine/AlarmRevision.cs
+      find: '(output.IsClosed(owner.Id), '
+      replace: '('
+  test: LateEventTests.A_closed_alarm_does_not_absorb_an_open_one
+- name: A full key drops an event that waits
+  patches:
+    - file: src/Cep/Timeline/KeyHistory.cs
+      find: '!(waits && old.IsWaiting)'
+      replace: '!(waits && old.IsOverdue)'
+  test: LateEventTests.The_answers_of_a_backlog_do_not_displace_an_event_that_waits
+- name: An import from the future ends the deadlines of a live case
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: 'if (!_limits.CountsByArrival) time = Math.Min(time, LatestTime);'
+      replace: ''
+  test: LateProcessTests.An_import_in_the_wrong_zone_does_not_end_the_deadline_of_a_live_case
+- name: Missed runs keep all their late periods
+  patches:
+    - file: src/Cep/Schedules/LatePeriods.cs
+      find: 'missedRuns - 1, 0, 16'
+      replace: 'missedRuns - 1, 0, 0'
+  test: LatePeriodTests.Runs_that_keep_missing_their_time_limit_give_up_late_periods

@@ -106,7 +106,7 @@ internal sealed class AlarmRevision(AlarmPublisher alarms)
 
     private void Update(Attack attack, List<OpenAlarm> owners, ICorrelationOutput output)
     {
-        var alarm = owners.MinBy(owner => (owner.Raised, owner.Trigger.Time))!;
+        var alarm = owners.MinBy(owner => (output.IsClosed(owner.Id), owner.Raised, owner.Trigger.Time))!;
         var earlier = _before.Attacks.FindAll(old => owners.Exists(owner => Overlap(old, owner)));
         var total = TotalOf(attack, owners, earlier);
         var window = _after.WindowOf(attack);

@@ -297,6 +297,7 @@ public sealed class CorrelationEngine
                 : Math.Min(_limits.CountsByArrival ? match.Arrival : match.Time, LatestTime);
             if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
             {
+                if (!_limits.CountsByArrival) time = Math.Min(time, LatestTime); // An import must not end the deadlines of a live case.
                 if (taken >= prefetched)
                     (_, prefetched) = (State.Instances.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
                 Follow(stream, match, matches.KeyOf(match), time, output);

@@ -21,6 +21,9 @@ public interface ICorrelationOutput
     /// <summary>Returns whether an exception suppresses a new alarm, so that other rules do not count it. Equal at all replicas.</summary>
     bool IsSuppressed(Alarm alarm) => false;
 
+    /// <summary>Returns whether nobody sees an alarm any more, so that it should absorb no other. Equal at all replicas.</summary>
+    bool IsClosed(AlarmId alarm) => false;
+
     /// <summary>Returns whether a rule is disabled, so that it counts no alarms. Equal at all replicas.</summary>
     bool IsDisabled(string rule) => false;
 }

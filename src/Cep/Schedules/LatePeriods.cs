@@ -6,7 +6,7 @@ namespace Massif.Cep.Schedules;
 
 /// <summary>Finds the earlier periods to which late events belong, and joins the rows of those periods. For one run.</summary>
 /// <remarks>A period is named by its age: the nanoseconds from its end to the time of the run.</remarks>
-internal sealed class LatePeriods(RuleDefinition rule, long now)
+internal sealed class LatePeriods(RuleDefinition rule, long now, int missedRuns)
 {
     private const long Second = 1_000_000_000;
     private const int MaxPeriods = 288; // A day of periods of five minutes.
@@ -41,7 +41,8 @@ internal sealed class LatePeriods(RuleDefinition rule, long now)
         var plan = new StagePlan("", scope, []);
         scan(condition, plan, new(plan, limit: 1, from: null, pace), new(long.MinValue, now - _step) { IsOnlyNew = true });
 
-        var most = Math.Clamp(MaxSearched / _length, 1, MaxPeriods);
+        // The periods share the time limit of the run, so each further miss halves them.
+        var most = Math.Clamp(MaxSearched / _length, 1, MaxPeriods) >> Math.Clamp(missedRuns - 1, 0, 16);
         var (ages, next) = (new List<long>(), 1L);
         foreach (var (first, last) in _ranges)
         {

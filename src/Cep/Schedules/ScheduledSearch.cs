@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Massif.Query;
+using Massif.Query.Results;
 using Massif.Query.Stages;
 using Massif.Query.Tables;
 
@@ -15,6 +16,9 @@ public sealed record RunInputs(StageContext Context, ulong NewAfter)
 {
     /// <summary>Gets the conditions of the rule's exceptions. The run ignores the events that meet one.</summary>
     public IReadOnlyList<string> Exceptions { get; init; } = [];
+
+    /// <summary>Gets how many runs in a row have ended without a result.</summary>
+    public int MissedRuns { get; init; }
 
     /// <summary>Gets the revision of the table that the rule fills. A result does not repeat a table that is unchanged.</summary>
     public string? TableRevision { get; init; }
@@ -141,7 +145,7 @@ public sealed class ScheduledSearch : ICompiledSearch
     private ScheduledResult AddLatePeriods(ScheduledResult current, RunInputs inputs, EventScan scan, Action<long> pace)
     {
         var now = inputs.Context.Now!.Value;
-        var late = new LatePeriods(Definition, now);
+        var late = new LatePeriods(Definition, now, inputs.MissedRuns);
         var isRelative = ScheduledFilter.ConditionOf(Schedule, now: null) is null;
         var filter = isRelative ? null : new ScheduledQuery(Definition, inputs.Context, tracesAfter: null).Filter;
         var searchedUntil = long.MaxValue;
@@ -202,7 +206,7 @@ public sealed class ScheduledSearch : ICompiledSearch
         {
             return ScheduledResult.Failed(SearchFailure.UnknownName, invalid.Message);
         }
-        catch (StageException limit)
+        catch (Exception limit) when (limit is StageException || (limit is SearchException && range.Until < long.MaxValue))
         {
             return ScheduledResult.Failed(SearchFailure.TooLarge, limit.Message);
         }

@@ -156,13 +156,14 @@ internal readonly struct KeyHistory(KeyTable table, int key)
     private void FreeQuarter(long time)
     {
         var (window, left, spare) = (Rule.WindowNanoseconds, Items.Length / 4, 0);
-        var recent = LatestTime - window;
+        var (recent, waits) = (LatestTime - window, Rule.Kind == RuleKind.Absence);
         foreach (ref readonly var old in Items)
             if (IsSpare(old)) spare++;
         if (spare >= left) table.ForgetWhere(key, old => IsSpare(old) && left-- > 0);
         else table.MakeRoom(key);
 
-        bool IsSpare(Occurrence old) => old.Time <= recent && (old.Time <= time - window || old.Time >= time + window);
+        bool IsSpare(Occurrence old) =>
+            !(waits && old.IsWaiting) && old.Time <= recent && (old.Time <= time - window || old.Time >= time + window);
     }
 
     private int IndexOf(in Occurrence counted)

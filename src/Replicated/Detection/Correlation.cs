@@ -341,6 +341,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public bool IsSuppressed(Alarm alarm) => IsDisabled(alarm.RuleId) || _triage.IsSuppressed(alarm);
 
     /// <inheritdoc />
+    public bool IsClosed(AlarmId alarm) => !Store.Has(alarm) || _triage.Find(alarm.ToString()) is { State: Contracts.AlarmState.Closed };
+
+    /// <inheritdoc />
     public bool IsDisabled(string rule) => Switches.Current.Switches.Count > 0 && Tuning.Disabled.Contains(rule);
 
     /// <inheritdoc />

@@ -208,7 +208,7 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
     {
         var run = rule.Open!;
         if (_inputs.TryGetValue(rule.Id, out var kept) && kept.Run == run.Number) return kept.Inputs;
-        return _sources.Identify(search, run.Time) == run.Versions ? _sources.Read(search, run.Time, rule.Cursor) : null;
+        return _sources.Identify(search, run.Time) == run.Versions ? _sources.Read(search, run.Time, rule) : null;
     }
 
     /// <summary>Follows the rule set. Equal rules change nothing, so a core that repeats this after a restart agrees.</summary>
@@ -248,7 +248,7 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
         if (_sources.FindAwaitedFiller(search, Searches.Values) is { } filler) return WaitFor(filler, rule, now);
         var intervals = (PendingRun.SecondsFor(search) / IntervalSeconds) + SpareIntervals;
         var run = new OpenRun(++_runs, now, _feed.Head, _sources.Identify(search, now), now + (IntervalSeconds * Second), intervals);
-        _inputs[rule.Id] = (run.Number, _sources.Read(search, now, rule.Cursor));
+        _inputs[rule.Id] = (run.Number, _sources.Read(search, now, rule));
         return rule with { Open = run };
     }
 

@@ -71,7 +71,8 @@ internal sealed class RunEffects(
         rule = rule with { Failures = failures };
         if (rule.Open is null) return rule with { Last = run };
         // Any other cause can lie in the range itself, which would then only grow.
-        var keepsRange = cause is SearchFailure.Unconfirmed or SearchFailure.Busy or SearchFailure.OtherVersions;
+        var keepsRange = cause is SearchFailure.Unconfirmed or SearchFailure.Busy or SearchFailure.OtherVersions
+            || (cause == SearchFailure.Timeout && domain.Has(Feature.EventTimes)); // The next runs search fewer late periods.
         return keepsRange && rule.MissedRuns < MaxMissedRuns
             ? End(rule, run) with { Cursor = rule.Cursor, MissedRuns = rule.MissedRuns + 1 }
             : End(rule, run);

@@ -21,7 +21,7 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
     public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 16));
 
     /// <summary>Returns the current inputs of a search that runs at a time.</summary>
-    public RunInputs Read(ScheduledSearch search, long time, ulong cursor)
+    public RunInputs Read(ScheduledSearch search, long time, RuleRuns rule)
     {
         // Before its first run, a rule that reads its own table knows no columns of it.
         var lacksOwnTable = search.Schedule.Into is { } own && search.Lookups.Contains(own) && tables.Current.Find(own) is null;
@@ -33,8 +33,9 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
             Lists = intel.Table.Lists,
             Tables = lacksOwnTable ? null : [.. tables.Current.Tables.Where(table => search.Lookups.Contains(table.Name))],
         };
-        return new(context, cursor)
+        return new(context, rule.Cursor)
         {
+            MissedRuns = rule.MissedRuns,
             Exceptions = [.. ExceptionsOf(search, time).Select(one => one.Where!)],
             TableRevision = RevisionOf(search.Schedule.Into),
         };

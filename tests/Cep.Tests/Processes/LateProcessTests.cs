@@ -23,6 +23,13 @@ public sealed class LateProcessTests
     }
 
     [Fact]
+    public void An_import_in_the_wrong_zone_does_not_end_the_deadline_of_a_live_case()
+    {
+        var rig = Start(Timed);
+        Assert.Equal("", rig.Send("a") + Replay(rig, "b", (rig.Engine.LatestTime / Second) + (9 * 3_600), "case") + rig.Wait(Day));
+    }
+
+    [Fact]
     public void A_shuffled_batch_raises_nothing()
     {
         var rig = Start(Line);

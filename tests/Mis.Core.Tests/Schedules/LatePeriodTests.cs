@@ -82,6 +82,17 @@ public sealed class LatePeriodTests : IDisposable
         Assert.EndsWith("at a limit: 21", _rig.LastRun()!.Reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Runs_that_keep_missing_their_time_limit_give_up_late_periods()
+    {
+        await DeployAsync();
+        _rig.Send(["ann", "ann", "ann"], lateSeconds: 5 * Hour);
+        _rig.Send(["bob", "bob", "bob"]);
+        for (var seconds = 0; seconds < Hour - 300; seconds += 10) _rig.Wait(10);
+        await _rig.RunAfterAsync();
+        Assert.Equal("bob", Assert.Single(_rig.Alarms, alarm => alarm.RuleId == "r").Key[0].Value);
+    }
+
     private async Task DeployAsync()
     {
         Assert.Null(_rig.Deploy(Three));

@@ -25,7 +25,8 @@ public sealed class ScheduleRangeTests : IDisposable
     [Theory]
     [InlineData(SearchFailure.Unconfirmed, 1)]
     [InlineData(SearchFailure.Busy, 1)]
-    [InlineData(SearchFailure.Timeout, 0)]
+    [InlineData(SearchFailure.Timeout, 1)] // Late periods can have taken the time.
+    [InlineData(SearchFailure.MissingEvents, 0)]
     public async Task The_next_run_makes_up_for_a_failure_that_the_search_has_not_caused(SearchFailure cause, int rows)
     {
         Assert.Null(_rig.Deploy(Rule("failed")));

@@ -23,7 +23,6 @@ internal sealed class RuleRun : ICorrelationOutput
     private readonly BatchBuilder _batch = new();
     private readonly EventDraft _alert = new();
     private readonly bool _waits; // A rule waits for events that do not come.
-    private readonly bool _hasProcesses;
     private string _edge = "edge";
     private long _now, _lastSecond;
     private ulong _seq;
@@ -46,8 +45,7 @@ internal sealed class RuleRun : ICorrelationOutput
             OnUnusableValue = rule => _unusable[rule]++,
         };
         _schedules = new(rules, OnScheduledAlarm);
-        _hasProcesses = _engine.Processes.Count > 0;
-        _waits = _hasProcesses || rules.Rules.Any(rule => rule.Definition.Unless is not null);
+        _waits = _engine.Processes.Count > 0 || rules.Rules.Any(rule => rule.Definition.Unless is not null);
     }
 
     /// <summary>Gets the latest time of an event, nanoseconds since 1970 UTC.</summary>
@@ -101,7 +99,7 @@ internal sealed class RuleRun : ICorrelationOutput
             _schedules.RunUntil(time);
         }
 
-        if (_hasProcesses && time / Second > _lastSecond) Send(); // The grace of these events begins before the time moves on.
+        if (_waits && time / Second > _lastSecond) Send(); // The wait of these events begins before the time moves on.
         _now = Math.Max(_now, time);
         _engine.LatestTime = _now + CorrelationEngine.AnswerDelayNanoseconds; // Nothing is late here.
         _probes.Advance(new Instant(_now));
