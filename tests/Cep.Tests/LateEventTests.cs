@@ -122,6 +122,18 @@ public sealed class LateEventTests
         Assert.Equal((Now - Day) * Second, Assert.Single(test.Alarms).First);
     }
 
+    [Theory]
+    [InlineData(2 * Hour, 1)]
+    [InlineData(3 * Hour, 0)]
+    public void The_correction_of_a_clock_does_not_split_an_attack(long corrected, int alarms)
+    {
+        var test = Start(TestBatches.Rule(threshold: 5));
+        for (var i = 5; i > 2; i--) test.Take(Late(Now - i - (2 * Hour)) with { ArrivedAt = Now - i });
+        for (var i = 2; i > 0; i--) test.Take(Late(Now - i) with { Corrected = corrected });
+        Assert.Equal(alarms, test.Alarms.Count(alarm => (alarm.First, alarm.Count, alarm.Timing) == ((Now - 5) * Second, 5, default)));
+        Assert.Equal(alarms, test.Alarms.Count);
+    }
+
     [Fact]
     public void A_closed_alarm_does_not_absorb_an_open_one()
     {

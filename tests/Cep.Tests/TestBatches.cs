@@ -15,6 +15,9 @@ internal sealed record TestEvent(long Seconds, string Address = "192.0.2.1", uin
     /// <summary>For a late event: <see cref="Seconds"/> is the time in the line, and this is the trusted time.</summary>
     public long? ArrivedAt { get; init; }
 
+    /// <summary>How many seconds the edge has added to its time.</summary>
+    public long Corrected { get; init; }
+
     public EventOutcome Outcome { get; init; } = EventOutcome.Failure;
 
     public EventFlags Flags { get; init; }
@@ -59,6 +62,7 @@ internal static class TestBatches
         if ((one.ReplayedAt ?? one.ArrivedAt) is not null) draft.Time = one.Nanoseconds;
         draft.Flags = one.Flags | (one.ReplayedAt is null ? EventFlags.None : EventFlags.Replayed);
         FutureTime.Limit(draft);
+        if (one.Corrected != 0) draft.SetAttribute(EventTimes.OffsetLabel, -one.Corrected);
         if (one.Address.Length > 0)
         {
             Assert.True(IpAddress.TryParse(Encoding.UTF8.GetBytes(one.Address), out var address));

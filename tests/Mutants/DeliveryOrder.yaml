@@ -122,3 +122,9 @@
       find: 'missedRuns - 1, 0, 16'
       replace: 'missedRuns - 1, 0, 0'
   test: LatePeriodTests.Runs_that_keep_missing_their_time_limit_give_up_late_periods
+- name: The correction of a clock splits an attack
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: 'match.CorrectedSeconds > 0'
+      replace: 'match.CorrectedSeconds < 0'
+  test: LateEventTests.The_correction_of_a_clock_does_not_split_an_attack

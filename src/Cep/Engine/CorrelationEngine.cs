@@ -308,6 +308,8 @@ public sealed class CorrelationEngine
             if (match.Channel != channel)
                 (channel, origin) = (match.Channel, State.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
             var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
+            if (match.CorrectedSeconds > 0)
+                (_counting as TimeCounting)?.Correct(table, matches.KeyOf(match), item, match.CorrectedSeconds, output);
             Take(table, matches.KeyOf(match), match.KeyHash, Stamp(item, match.Arrival, match.IsReplayed), output);
         }
     }

@@ -9,6 +9,10 @@ namespace Massif.Cep;
 /// </remarks>
 internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
 {
+    private const long Second = 1_000_000_000;
+    private const long LearningMax = 900 * Second; // Longer than an edge takes to learn a clock.
+    private const long TransitMax = 20 * Second;
+
     private readonly AlarmRevision _revision = new(alarms);
     private readonly WindowScan _scan = new();
 
@@ -69,6 +73,33 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         _revision.Begin(history);
         history.Remove(counted);
         if (item is { } moved) history.Add(moved);
+        _revision.End(history, mayRefute: true, output);
+    }
+
+    /// <summary>Moves the events that came before the edge had learned the error of their clock, so that no attack is split.</summary>
+    /// <param name="table">The table.</param>
+    /// <param name="name">The key.</param>
+    /// <param name="item">An event whose time the edge has corrected. It is not added.</param>
+    /// <param name="seconds">How far its clock was behind.</param>
+    /// <param name="output">Receives the alarms.</param>
+    public void Correct(KeyTable table, ReadOnlySpan<byte> name, in Occurrence item, int seconds, ICorrelationOutput output)
+    {
+        var (key, behind) = (table.Find(name, KeyHash.Of(name)), seconds * Second);
+        var stamped = item.Time - behind;
+        if (key < 0 || table.Rule.Kind == RuleKind.FirstSeen || IsNearAlarm(alarms.State.Open.Find(table, name), stamped)) return;
+        var history = new KeyHistory(table, key);
+        List<Occurrence>? early = null;
+        foreach (ref readonly var old in history.Items[history.Items.IndexAfter(stamped - LearningMax)..history.Items.IndexAfter(stamped)])
+            if (Math.Abs(old.Delay - behind) <= TransitMax && table.Streams.AreOfOneEdge(item, old)) (early ??= []).Add(old);
+        if (early is null || behind <= 2 * TransitMax) return;
+
+        _revision.Begin(history);
+        foreach (var old in early)
+        {
+            history.Remove(old);
+            history.Add((old with { Time = old.Time + behind, Count = Math.Max(old.Count, 1) }).ArrivedAt(old.Arrival));
+        }
+
         _revision.End(history, mayRefute: true, output);
     }
 

@@ -211,6 +211,9 @@ internal readonly record struct RuleMatch(
     /// <summary>Gets the trusted time of the edge, before any limit.</summary>
     public long Arrival { get; init; }
 
+    /// <inheritdoc cref="EventTimes.CorrectionOf"/>
+    public int CorrectedSeconds { get; init; }
+
     /// <summary>Gets where the key begins.</summary>
     public int KeyAt { get; init; }
 

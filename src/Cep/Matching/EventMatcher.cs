@@ -156,6 +156,7 @@ public sealed class EventMatcher
     {
         var rules = among.Of(view, candidates);
         if (!rules.IsEmpty && HasFuel) BeginBudgets(rules);
+        int? corrected = null;
         foreach (var rule in rules)
         {
             var holds = _budgetOfTenant?.Has(rule) == true
@@ -182,7 +183,8 @@ public sealed class EventMatcher
 
                 var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
                 var match = new RuleMatch(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length);
-                found.Add(match with { Arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max) });
+                var arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max);
+                found.Add(match with { Arrival = arrival, CorrectedSeconds = corrected ??= EventTimes.CorrectionOf(view.Attributes) });
             }
         }
     }

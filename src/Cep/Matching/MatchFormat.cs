@@ -16,7 +16,7 @@ internal static class MatchFormat
     private const int DistanceShift = 2, MaxDistance = 7, RuleShift = 5;
 
     private const int MinMatchBytes = 2;
-    private const int MaxNumbersPerMatch = 9;
+    private const int MaxNumbersPerMatch = 10;
 
     private static readonly RuleMatch BeforeFirst = new(Time: 0, Value: 0, Rule: 0, Index: 0, Count: 1, Channel: 0, false, KeyLength: 0);
 
@@ -90,7 +90,8 @@ internal static class MatchFormat
     private static int WriteNumbers(Span<byte> bytes, in RuleMatch match, in RuleMatch previous, int distance)
     {
         var isNewEvent = (match.Index, match.Time, match.Arrival) != (previous.Index, previous.Time, previous.Arrival);
-        var isNewOrigin = (match.Count, match.Channel, match.IsReplayed) != (previous.Count, previous.Channel, previous.IsReplayed);
+        var isNewOrigin = (match.Count, match.Channel, match.IsReplayed) != (previous.Count, previous.Channel, previous.IsReplayed)
+            || match.CorrectedSeconds != previous.CorrectedSeconds;
         var head = (match.Rule << RuleShift) | (distance << DistanceShift) | (isNewOrigin ? NewOrigin : 0) | (isNewEvent ? NewEvent : 0);
         var length = BinaryForm.WriteVariable(bytes, (ulong)head);
         length += BinaryForm.WriteDifference(bytes[length..], match.Value, 0);
@@ -105,6 +106,7 @@ internal static class MatchFormat
         {
             length += BinaryForm.WriteVariable(bytes[length..], match.Count);
             length += BinaryForm.WriteVariable(bytes[length..], (ulong)(match.Channel + 1));
+            length += BinaryForm.WriteVariable(bytes[length..], (ulong)match.CorrectedSeconds);
             bytes[length++] = match.IsReplayed ? (byte)1 : (byte)0;
         }
 
@@ -124,7 +126,8 @@ internal static class MatchFormat
         if ((head & NewOrigin) == 0) return match;
         var count = (uint)reader.ReadVariable();
         var channel = (short)(ReadUpTo(ref reader, short.MaxValue) - 1);
-        return match with { Count = count, Channel = channel, IsReplayed = reader.ReadFlag() };
+        var corrected = ReadUpTo(ref reader, int.MaxValue);
+        return match with { Count = count, Channel = channel, CorrectedSeconds = corrected, IsReplayed = reader.ReadFlag() };
     }
 
     private static int ReadUpTo(ref BinaryFormReader reader, int max) =>

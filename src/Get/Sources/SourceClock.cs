@@ -11,12 +11,17 @@ internal sealed class SourceClock(SourceName name)
 {
     private const long Second = 1_000_000_000, Minute = 60 * Second, Hour = 60 * Minute;
     private const long ReportPause = 6 * Hour;
+    private const long MoveShown = 15 * Minute; // So long do lines state a change of their zone, which lets rules move the earlier ones.
     private const int ImpossibleMin = 3;
+    private const int Easternmost = 14 * 60;
 
     // 1980. Devices without a clock count from 1970.
     private const long Earliest = 315_532_800 * Second;
 
-    private SteadyRun _offsets;
+    private SteadyRun _offsets, _stamps;
+    private (long Offset, long Arrival) _earlier; // A line of the last second.
+    private long _drainsUntil;
+    private long _moved, _movedAt; // How far the last change of the zone has moved times forward, and when.
     private long _skew; // The distance by which the clock is ahead.
     private long? _reportedAt;
     private long _lastPunctual; // The arrival of the last punctual line; 0 if there was none.
@@ -59,6 +64,7 @@ internal sealed class SourceClock(SourceName name)
     {
         if (Zone is not null || time < arrival - Minute || time > arrival + EventTimes.AheadMax) return false;
         OnPunctual(arrival, skew: 0);
+        _stamps.End();
         return true;
     }
 
@@ -80,11 +86,23 @@ internal sealed class SourceClock(SourceName name)
         }
 
         var offset = InZone(read, assumed) - arrival;
+        NoteDraining(offset, arrival);
+
+        // At their arrival, the lines of many hours would be one burst. No zone is further east, so this one puts them in the past.
+        if (offset > Minute && !IsConfirmed && arrival < _drainsUntil && read - ((Easternmost - assumed) * Minute) is { } eastern
+            && eastern <= arrival && Zone is null)
+        {
+            _assumed = Easternmost;
+            return new(eastern);
+        }
+
+        if (HasStopped(read, offset, arrival)) return new(arrival) { Original = arrival + offset };
         if (Math.Abs(offset) <= Minute) OnPunctual(arrival, skew: 0);
         else if (_skew != 0 && Math.Abs(offset - _skew) <= Minute) OnPunctual(arrival, _skew);
         else Observe(offset, arrival, assumed, isYearAssumed);
 
         var time = InZone(read, assumed);
+        if (_skew == 0 && arrival < _movedAt + MoveShown && _moved > 0) return Limit(time, arrival) with { Original = time - _moved };
         if (_skew == 0) return Limit(time, arrival);
         return new(Math.Min(Limit(time - _skew, arrival).Time, arrival)) { Original = time, IsFuture = time - arrival > Minute };
     }
@@ -98,11 +116,28 @@ internal sealed class SourceClock(SourceName name)
         return exists && Math.Abs(offset - (minutes * Minute)) <= Minute ? (int)minutes : null;
     }
 
+    /// <summary>Returns whether a host that was punctual keeps sending one timestamp.</summary>
+    private bool HasStopped(long read, long offset, long arrival)
+    {
+        if (!IsConfirmed || !_stamps.Add(read, arrival) || !_stamps.Lasts(5, 30 * Second) || Math.Abs(offset - _skew) <= Minute)
+            return false;
+        OnWrong(offset, arrival);
+        return true;
+    }
+
+    /// <summary>Lines are a backlog while their times advance much faster than their arrival.</summary>
+    private void NoteDraining(long offset, long arrival)
+    {
+        if (arrival - _earlier.Arrival > Second || offset < _earlier.Offset) _earlier = (offset, arrival);
+        else if (offset - _earlier.Offset > 30 * Second) _drainsUntil = arrival + (2 * Second);
+    }
+
     private long InZone(long read, int? assumed) => read + ((assumed - Zone ?? 0) * Minute);
 
     private void OnPunctual(long arrival, long skew)
     {
-        (_skew, _impossible, _lastPunctual) = (skew, 0, arrival);
+        (_skew, _impossible) = (skew, 0);
+        if (IsConfirmed || skew != 0 || arrival >= _drainsUntil) _lastPunctual = arrival; // A backlog from the east passes the present.
         _offsets.End();
     }
 
@@ -122,7 +157,12 @@ internal sealed class SourceClock(SourceName name)
         // A queue that drains slowly looks steady for a while. It is the likely cause if the lines follow punctual ones in order.
         var (moments, seconds) = hasJumped || offset > 0 ? (3, 3) : IsConfirmed ? (5, 600) : zone is null ? (5, 30) : (4, 5);
         if (!_offsets.Lasts(moments, seconds * Second)) return;
-        if (zone is not null) Zone = zone == assumed ? null : zone;
+        if (zone is not null)
+        {
+            (_moved, _movedAt) = (((Zone ?? assumed!.Value) - zone.Value) * Minute, arrival);
+            Zone = zone == assumed ? null : zone;
+        }
+
         OnPunctual(arrival, zone is null ? (long)Math.Round((double)_offsets.Greatest / Second) * Second : 0);
         if (zone is null) OnWrong(_skew, arrival);
     }

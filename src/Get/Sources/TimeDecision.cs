@@ -33,7 +33,7 @@ public readonly record struct TimeDecision(long Time)
         Span<byte> text = stackalloc byte[Rfc3339.Length];
         Rfc3339.Format(original, text);
         draft.SetAttribute("original_time"u8, text);
-        draft.SetAttribute("clock_offset_s"u8, (long)(((Int128)original - Time) / Second));
+        draft.SetAttribute(EventTimes.OffsetLabel, (long)(((Int128)original - Time) / Second));
     }
 
     internal static ReadOnlySpan<byte> FormatZone(int minutes, bool isLearned, Span<byte> text)

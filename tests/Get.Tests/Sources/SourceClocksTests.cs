@@ -89,6 +89,34 @@ public sealed class SourceClocksTests
     }
 
     [Fact]
+    public void A_backlog_from_an_unknown_zone_in_the_east_keeps_its_distances()
+    {
+        for (var time = -Hour; time <= 60; time += 20) Take(0, Bsd(time));
+        for (var time = 80; time < 9 * Hour; time += 20) Assert.Equal(time - (14 * Hour), Take(0, Bsd(time)));
+        Assert.Empty(_clocks.TakeReports());
+        Assert.Equal((14 * 60, false), (_decision.ZoneMinutes, _decision.IsZoneLearned));
+        for (var now = 3_000; now < 3_010; now++) Assert.Equal(now, Take(now, Bsd(now + (9 * Hour))));
+    }
+
+    [Fact]
+    public void The_first_lines_in_a_western_zone_say_how_far_they_were_moved()
+    {
+        for (var now = 0; now < 10; now++) Take(now, Bsd(now - (5 * Hour)));
+        Assert.Equal(Nanoseconds(9 - (5 * Hour)), _decision.Original);
+        Assert.Equal((Hour, null), (Take(Hour, Bsd(-4 * Hour)), _decision.Original));
+    }
+
+    [Fact]
+    public void A_clock_that_stops_is_reported_and_its_lines_count_at_arrival()
+    {
+        Take(0, Iso(0));
+        for (var now = 1; now < 40; now++) Take(now, Iso(-Day));
+        Assert.Equal(40, Take(40, Iso(-Day)));
+        Assert.Single(_clocks.TakeReports());
+        Assert.Equal((41, -Day), (Take(41, Iso(41)), Take(42, Iso(-Day))));
+    }
+
+    [Fact]
     public void Two_hosts_with_one_name_have_their_own_zones()
     {
         for (var now = 0; now < 10; now++) (_, _) = (From(1, now, 9), From(2, now, -5));
