@@ -23,6 +23,9 @@ internal sealed class ClockMonitor(Counters counters)
     /// <summary>Gets the warning for health checks; null unless the clock is skewed.</summary>
     public string? Warning { get; private set; }
 
+    /// <summary>Gets how far a skewed clock is ahead of the cores, in nanoseconds; 0 if it is not skewed.</summary>
+    public long Error => _check.IsSkewed ? _check.Offset : 0;
+
     /// <summary>Compares the clock with a sample, unless it has been compared before.</summary>
     public void Compare(ClockSample? sample, in ClockReading now)
     {

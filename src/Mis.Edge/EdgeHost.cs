@@ -84,6 +84,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters, parts.Domain[parts.Self].Tenant);
         Modules = new(options, parts, _streams, _sources, enforcement, now);
+        _sources.OwnClock = Modules.Commands.Host.Clock;
         Modules.Erasures.Pair = _pair;
         Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
         _path = new(options, parts, _streams, _sources, Modules.Commands.Host, Modules.Marks.Erased, accessPoints, members);

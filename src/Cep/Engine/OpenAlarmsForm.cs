@@ -61,7 +61,13 @@ internal static class OpenAlarmsForm
             var trigger = source.IsByTime
                 ? new Occurrence(reader.ReadInt64(), stream: 0, reader.ReadUInt64(), reader.ReadInt32(), count: 1, value: 0)
                 : new(first, stream: 0, items[0].Seq, items[0].Index, count: 1, value: 0);
-            if (heir is not { KeepsAlarms: true }) continue; // The rule was changed or removed.
+            if (heir is null) continue; // The rule was removed, or counts something else.
+            if (!heir.KeepsAlarms)
+            {
+                if (source.IsByTime) Forget(state.Live[heir.Rule], key, first, items[0].Time);
+                continue;
+            }
+
             var table = state.TableOf(heir.Rule, state.IsByTime ? null : replaying);
             if (!state.IsByTime && state.Open.Find(table, key) is not null) throw new FormatException("A key has two open alarms.");
             var alarm = new OpenAlarm(table, key, id, edgesOfAlarm, channels)
@@ -81,6 +87,12 @@ internal static class OpenAlarmsForm
             alarm.Events.AddRange(items.Skip(1));
             state.Open.Add(alarm);
         }
+    }
+
+    /// <summary>Removes the events of an alarm that an edit of its rule ends, so that they raise no second one.</summary>
+    private static void Forget(KeyTable? table, byte[] name, long first, long last)
+    {
+        if (table?.Find(name, KeyHash.Of(name)) is >= 0 and var key) new KeyHistory(table, key).Forget(first, last);
     }
 
     private static AlarmId ReadId(ref BinaryFormReader reader)

@@ -33,10 +33,11 @@ public sealed class SourceClocks(int limit)
     /// <param name="input">The number of its input.</param>
     /// <param name="context">The context in which it was parsed.</param>
     /// <param name="decision">The changes to the event.</param>
-    public bool TryDecide(in EventView view, int input, in ReceiveContext context, out TimeDecision decision)
+    /// <param name="ownError">How far the edge's own clock is known to be ahead, in nanoseconds.</param>
+    public bool TryDecide(in EventView view, int input, in ReceiveContext context, out TimeDecision decision, long ownError = 0)
     {
         decision = default;
-        var (arrival, flags) = (view.TimeObserved, view.Flags);
+        var (arrival, flags) = (view.TimeObserved - ownError, view.Flags);
         var isDecided = context.IsOfService || context.Known is { Forwarded.IsEmpty: false };
         if (view.Time is not { } read)
         {

@@ -3,6 +3,7 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Sources;
 using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
@@ -45,6 +46,9 @@ public sealed class SourceWatch : IParserHost
         _replaced = counters.Of("massif_sources_replaced_total");
         SetInputs(inputs, inputs, counters);
     }
+
+    /// <summary>Gets or sets the monitor of the edge's clock, whose error must not be blamed on the sources.</summary>
+    internal ClockMonitor? OwnClock { get; set; }
 
     internal void SetInputs(IReadOnlyList<InputOptions> inputs, IReadOnlyList<InputOptions> active, Counters counters)
     {
@@ -112,7 +116,7 @@ public sealed class SourceWatch : IParserHost
     /// <summary>Decides when an event happened. True if it is replaced by a copy, which is valid until the next call.</summary>
     internal bool DecideTime(TenantSources tenant, ref EncodedEvent one, in EventView view, int input, in ReceiveContext context)
     {
-        if (!tenant.List.Clocks.TryDecide(view, tenant.NumberOf(input), context, out var decision)) return false;
+        if (!tenant.List.Clocks.TryDecide(view, tenant.NumberOf(input), context, out var decision, OwnClock?.Error ?? 0)) return false;
         one.CopyTo(_draft);
         decision.WriteTo(_draft);
         _timed.Set(_draft);

@@ -16,6 +16,7 @@ public sealed class SourceClocksTests
     private ReceiveContext _context = Translated.Context with { IsZoneAssumed = true };
     private DateTime _start = new(2026, 11, 20, 12, 30, 0, DateTimeKind.Utc);
     private TimeDecision _decision;
+    private int _ownError;
 
     [Fact]
     public void A_punctual_line_stays_as_it_is()
@@ -114,6 +115,17 @@ public sealed class SourceClocksTests
         Assert.Equal(40, Take(40, Iso(-Day)));
         Assert.Single(_clocks.TakeReports());
         Assert.Equal((41, -Day), (Take(41, Iso(41)), Take(42, Iso(-Day))));
+    }
+
+    [Theory]
+    [InlineData(Hour)]
+    [InlineData(-Hour)]
+    public void A_wrong_clock_of_the_edge_is_not_blamed_on_its_hosts(int error)
+    {
+        _ownError = error;
+        for (var now = 0; now < 60; now++) Assert.Equal((now, now), (Take(now + error, Iso(now)), Take(now + error, Bsd(now))));
+        Assert.Empty(_clocks.TakeReports());
+        Assert.Empty(_clocks.Zones);
     }
 
     [Fact]
@@ -221,7 +233,7 @@ public sealed class SourceClocksTests
         var arrival = Nanoseconds(now);
         var context = _context with { Trusted = _context.Trusted with { Nanoseconds = arrival }, ReceivedWallNanoseconds = arrival };
         var view = Translated.From(Encoding.ASCII.GetBytes($"<13>{stamp} {host} app: text"), context).View;
-        var isChanged = _clocks.TryDecide(view, input: 0, context, out _decision);
+        var isChanged = _clocks.TryDecide(view, input: 0, context, out _decision, _ownError * Second);
         return ((isChanged ? _decision.Time : view.OwnTime) - Nanoseconds(0)) / Second;
     }
 }

@@ -69,8 +69,8 @@ public sealed class ScheduledBlockTests
     public async Task The_wait_for_a_run_does_not_end_an_attack(long lateSeconds, bool isOver)
     {
         using var rig = new ScheduleRig();
-        var hourly = Rule($"failed | {OfAddress} | where count > 0", "source.ip").Replace("10s", "1h", StringComparison.Ordinal);
-        Assert.Null(rig.Deploy(hourly, Block));
+        var hourly = Rule($"user.name:ann | {OfAddress} | where count > 0", "source.ip");
+        Assert.Null(rig.Deploy(hourly.Replace("10s", "1h", StringComparison.Ordinal), Block));
         await rig.ConfirmAsync();
         await rig.RunAfterAsync(3_600);
         rig.Send(["ann"], lateSeconds: lateSeconds);
