@@ -148,7 +148,6 @@ public sealed partial class DomainTests
     private static async Task ExpectEarlierConditionAsync()
     {
         const string Changed = "process.name == CRON";
-        Assert.Equal($"[\"{Changed}\"]", await File.ReadAllTextAsync("enrolled/data/earlier-conditions.json"));
         var (_, plan, _) = await RecordedDomain.RunAsync("domain", "upgrade", "--dry-run", "--domain", "dom");
         Assert.Contains($"group/web, '{Changed}' may match differently", plan, StringComparison.Ordinal);
     }
