@@ -128,3 +128,9 @@
       find: 'match.CorrectedSeconds > 0'
       replace: 'match.CorrectedSeconds < 0'
   test: LateEventTests.The_correction_of_a_clock_does_not_split_an_attack
+- name: A probe takes late events in the order of arrival
+  patches:
+    - file: src/Cep/Probes/ProbeBacklog.cs
+      find: '_held.OrderBy(entry => entry.Time)'
+      replace: '_held'
+  test: ProbeTableTests.A_shuffled_backlog_raises_the_alerts_of_the_live_log

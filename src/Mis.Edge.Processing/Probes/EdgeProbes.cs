@@ -52,7 +52,7 @@ public sealed class EdgeProbes
     }
 
     /// <summary>Gets the memory that the probes can use, in bytes.</summary>
-    public long MemoryBytes => _probes.Length * BytesMax;
+    public long MemoryBytes => _probes.Length * BytesMax * 3 / 2;
 
     /// <summary>Gets when <see cref="Advance"/> has something to do; null if there is nothing.</summary>
     public Instant? NextDeadline
@@ -61,7 +61,7 @@ public sealed class EdgeProbes
         {
             Instant? next = null;
             foreach (var probe in _probes)
-                if (probe.Table.NextDeadline is { } deadline) next = Instant.Earlier(next, new Instant(deadline));
+                if (probe.Backlog.NextDeadline is { } deadline) next = Instant.Earlier(next, new Instant(deadline));
             return next;
         }
     }
@@ -83,7 +83,7 @@ public sealed class EdgeProbes
         foreach (var (probe, events) in probes)
         {
             if (events.NumberOf(view) is not { } number) continue;
-            probe.Table.Take(number, view, now.Nanoseconds, _show);
+            probe.Backlog.Take(number, one, view, now.Nanoseconds, _show);
             probe.UpdateCounters();
             _mayHaveAlerts |= probe.Table.HasAlerts;
         }
@@ -92,7 +92,7 @@ public sealed class EdgeProbes
     /// <summary>Ends the states whose time has passed.</summary>
     public void Advance(Instant now)
     {
-        foreach (var probe in _probes) probe.Table.Advance(now.Nanoseconds);
+        foreach (var probe in _probes) probe.Backlog.Advance(now.Nanoseconds);
         _mayHaveAlerts = true;
     }
 
@@ -167,7 +167,9 @@ public sealed class EdgeProbes
 
         public PossibleEvents Events { get; } = new(probe);
 
-        public ProbeTable Table { get; } = new(probe, BytesMax / parts);
+        public ProbeBacklog Backlog { get; } = new(probe, BytesMax / parts);
+
+        public ProbeTable Table => Backlog.Table;
 
         /// <summary>Adds what is new, because the tenants of an edge share the counters.</summary>
         public void UpdateCounters()

@@ -51,7 +51,7 @@ public sealed record ProbeExample(
             };
             translator.Translate(Encoding.UTF8.GetBytes(line), context, draft);
             now = Math.Max(now, draft.Time ?? 0);
-            draft.TimeObserved = now;
+            draft.TimeObserved = draft.Time ?? now;
             probes.Advance(new(now));
             probes.Take(draft, new(now));
             while (probes.TryRead(draft, context.Trusted with { Nanoseconds = now }))

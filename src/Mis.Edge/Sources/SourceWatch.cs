@@ -3,7 +3,6 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Sources;
 using Massif.Mis.Edge.Enforcement;
-using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;

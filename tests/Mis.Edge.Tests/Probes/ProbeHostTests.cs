@@ -126,7 +126,7 @@ public sealed class ProbeHostTests : IDisposable
         Pass(host, 200_000);
         Assert.DoesNotContain(Events(host), IsAlert);
         Datagram(host, "systemd[1]: Started auditd.service - Security Auditing Service.", input: 1, time: "Nov 14 20:23:20");
-        Pass(host, 5);
+        Pass(host, 5_005);
         var alert = Assert.Single(Events(host), IsAlert);
         Assert.Equal("2023-11-14T20:18:20.000000000Z", alert.GetProperty("@timestamp").GetString());
         Assert.Contains("replayed", alert.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()));

@@ -134,6 +134,37 @@ public sealed class ProbeTableTests
         }
     }
 
+    [Theory]
+    [InlineData("badge badge badge opened", 1)]
+    [InlineData("opened opened badge badge badge", 0)]
+    public void A_shuffled_backlog_raises_the_alerts_of_the_live_log(string log, int alerts)
+    {
+        var lines = log.Split(' ').Index().ToArray();
+        for (var seed = 0; seed < 20; seed++)
+        {
+            var backlog = new ProbeBacklog(Parse(Burst), 1 << 20);
+            new Random(seed).Shuffle(lines);
+            foreach (var (place, (second, what)) in lines.Index())
+            {
+                backlog.Advance((Now + place) * Second);
+                if (Encode(what, Day + (130 * second), "gate", Now + place) is { } number)
+                    backlog.Take(number, _seen, _seen.View, _draft.TimeObserved, () => _seen);
+            }
+
+            backlog.Advance(backlog.NextDeadline!.Value);
+            Assert.Equal(alerts, Alerts(backlog.Table).Count);
+        }
+    }
+
+    [Fact]
+    public void A_live_event_follows_the_backlog_of_its_key()
+    {
+        var backlog = new ProbeBacklog(Parse(Burst), 1 << 20);
+        foreach (var (what, age) in new[] { ("badge", 300), ("badge", 290), ("badge", 280), ("opened", 0) })
+            backlog.Take(Encode(what, Now - age, "gate", Now)!.Value, _seen, _seen.View, Now * Second, () => _seen);
+        Assert.Equal([$"opened {Now}"], Alerts(backlog.Table));
+    }
+
     [Fact]
     public void Time_outs_that_form_a_cycle_survive_a_gap_of_years()
     {
@@ -211,7 +242,9 @@ public sealed class ProbeTableTests
         }
     }
 
-    private ProbeTable Open(string states, long bytesMax = 1_000_000)
+    private ProbeTable Open(string states, long bytesMax = 1_000_000) => new(Parse(states), bytesMax);
+
+    private Probe Parse(string states)
     {
         var errors = new ConfigErrors();
         var text = $$"""
@@ -229,7 +262,7 @@ public sealed class ProbeTableTests
         var probe = ProbeFile.Parse("door.yaml", text, errors);
         Assert.Empty(errors.Items);
         _events = new(probe!.Probe);
-        return new(probe.Probe, bytesMax);
+        return probe.Probe;
     }
 
     private static List<string> Alerts(ProbeTable table)
@@ -246,10 +279,15 @@ public sealed class ProbeTableTests
 
     private void Take(ProbeTable table, string what, int second, string host = "gate", int? arrival = null)
     {
+        if (Encode(what, second, host, arrival) is { } number) table.Take(number, _seen.View, _draft.TimeObserved, () => _seen);
+    }
+
+    private int? Encode(string what, int second, string host, int? arrival)
+    {
         var line = Encoding.UTF8.GetBytes($"<13>Dec  1 10:00:00 {host} doord: {what} {second}");
         ParserSet.Standard.Translator.Translate(line, new ReceiveContext(), _draft);
         (_draft.Time, _draft.TimeObserved) = (second * Second, (arrival ?? second) * Second);
         _seen.Set(_draft);
-        if (_events!.NumberOf(_seen.View) is { } number) table.Take(number, _seen.View, _draft.TimeObserved, () => _seen);
+        return _events!.NumberOf(_seen.View);
     }
 }
