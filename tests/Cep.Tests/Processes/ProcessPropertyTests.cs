@@ -101,7 +101,7 @@ public sealed class ProcessPropertyTests
             Assert.Equal(expected, Deliver(rule, log, line => line.Time + _random.Next(80_000)));
         }
 
-        Assert.InRange(findings, 500, int.MaxValue);
+        Assert.InRange(findings, 10 * Tier.Cases(150), int.MaxValue);
     }
 
     /// <summary>Returns the findings that are not withdrawn in the end, and the statistics.</summary>

@@ -71,6 +71,7 @@ internal static class SigmaEvents
         var time = Received + (line.Second * 1_000_000_000L);
         var context = new ReceiveContext { Trusted = new(time, 100, TimeQuality.Sync, ClockStep: false), ReceivedWallNanoseconds = time };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(line.Text), context, draft);
+        draft.Time = time;
         Assert.True(builder.TryAdd(draft));
         return builder.Build();
     }
