@@ -18,6 +18,13 @@ updates:
         update-types: [version-update:semver-major]
       # It decides what signed texts mean in replay.
       - dependency-name: YamlDotNet
+      # It decides which stored batches are valid.
+      - dependency-name: ZstdSharp.Port
+      # From version 9 on, it asks companies for a fee.
+      - dependency-name: JsonSchema.Net
+      # 1.0.0 is older than 0.51.
+      - dependency-name: SharpCompress
+        versions: [1.0.0]
 
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]

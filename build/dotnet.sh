@@ -8,14 +8,14 @@ no_sdk() {
   say "$1"
   cat >&2 <<'TEXT'
 
-Massif needs the .NET 10 SDK. Install it with one of these, then run the same command again:
+Massif needs the .NET 11 SDK. Install it with one of these, then run the same command again:
 
-  Ubuntu         sudo apt-get update && sudo apt-get install -y dotnet-sdk-10.0
+  Ubuntu         sudo apt-get update && sudo apt-get install -y dotnet-sdk-11.0
   Debian         . /etc/os-release && curl -fsSLo /tmp/ms.deb "https://packages.microsoft.com/config/debian/$VERSION_ID/packages-microsoft-prod.deb" \
-                   && sudo dpkg -i /tmp/ms.deb && sudo apt-get update && sudo apt-get install -y dotnet-sdk-10.0
-  Fedora         sudo dnf install -y dotnet-sdk-10.0
+                   && sudo dpkg -i /tmp/ms.deb && sudo apt-get update && sudo apt-get install -y dotnet-sdk-11.0
+  Fedora         sudo dnf install -y dotnet-sdk-11.0
   macOS          brew install --cask dotnet-sdk
-  anywhere else  curl -fsSL https://dot.net/v1/dotnet-install.sh | bash -s -- --channel 10.0
+  anywhere else  curl -fsSL https://dot.net/v1/dotnet-install.sh | bash -s -- --channel 11.0
                  (needs no root; installs to ~/.dotnet, where Massif finds it)
 TEXT
   exit 2

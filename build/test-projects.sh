@@ -22,7 +22,7 @@ run_project() { # project, phase, niceness, filter expression
   # Optimizing the processes of VSTest would take longer than their work. The tests get their own threshold from tests.runsettings.
   # Not into a pipe, which a leftover process would keep open.
   MASSIF_TEST_TIER=$tier MASSIF_TEST_PASSED=$record DOTNET_TC_CallCountThreshold=FFFF DOTNET_EnableWriteXorExecute=0 \
-    nice -n "$3" "$dotnet" test "tests/$1/bin/Release/net10.0/Massif.$1.dll" --nologo --settings tests/tests.runsettings \
+    nice -n "$3" "$dotnet" test "tests/$1/bin/Release/net11.0/Massif.$1.dll" --nologo --settings tests/tests.runsettings \
     --results-directory "$results" --logger "trx;LogFileName=$1.$2.trx" --filter "$4" -- "xUnit.FailSkips=$fail_skips" >"$log" 2>&1 ||
     echo "exit code $?" >>"$log"
   note_duration "$1.$2" "$began"

@@ -123,7 +123,7 @@ run_mutants() { # filter
   (( !restart )) || arguments+=(--restart)
   [[ -z $changes ]] || arguments+=(--changed-files "$changes")
   [[ -z $1 ]] || arguments+=("$1")
-  { "$dotnet" tools/Mutation/bin/Release/net10.0/Massif.Mutation.dll ${arguments[@]+"${arguments[@]}"} 2>&1 || echo "exit code $?"; } |
+  { "$dotnet" tools/Mutation/bin/Release/net11.0/Massif.Mutation.dll ${arguments[@]+"${arguments[@]}"} 2>&1 || echo "exit code $?"; } |
     tee "$results/mutants.log"
   count_log "$results/mutants.log"
 }

@@ -1,7 +1,7 @@
 # One image for all roles: docker build -f packaging/Dockerfile -t massif .
 # The base image needs glibc, OpenSSL 3, libstdc++, tzdata and useradd, but no .NET.
-ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
-ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:11.0
+ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:11.0
 
 FROM $SDK_IMAGE AS build
 WORKDIR /source

@@ -9,7 +9,7 @@ public sealed class TierTests
     public void A_test_that_may_be_skipped_is_not_in_the_fast_tier()
     {
         var skippable = Directory.GetDirectories(Path.Combine(Repository.Root, "tests"), "*.Tests")
-            .Select(project => Path.Combine(project, "bin", "Release", "net10.0", $"Massif.{Path.GetFileName(project)}.dll"))
+            .Select(project => Path.Combine(project, "bin", "Release", "net11.0", $"Massif.{Path.GetFileName(project)}.dll"))
             .Where(File.Exists)
             .SelectMany(file => Assembly.LoadFrom(file).ExportedTypes)
             .SelectMany(type => type.GetMethods())

@@ -19,7 +19,7 @@ public sealed class OperatorCommandTests : OperatorCommands
         Assert.DoesNotContain(output.Split('\n'), line => line.EndsWith(' '));
 
         (code, output, _) = await RunAsync("status", "--json");
-        var status = JsonDocument.Parse(output).RootElement;
+        var status = JsonElement.Parse(output);
         var state = status.GetProperty("replicas")[3].GetProperty("state").GetString();
         Assert.Equal((0, true, "agrees"), (code, status.GetProperty("agreed").GetBoolean(), state));
     }
@@ -52,7 +52,7 @@ public sealed class OperatorCommandTests : OperatorCommands
         Deliver(1, FakeReplica.Logins(0, 2, message: "Failed password \u001b[31m"));
         var (code, output, error) = await RunAsync("alarm", "ls", "--json");
         Assert.Equal((0, ""), (code, error));
-        var id = JsonDocument.Parse(output).RootElement.GetProperty("id").GetString()!;
+        var id = JsonElement.Parse(output).GetProperty("id").GetString()!;
         Assert.Equal("", (await RunAsync("alarm", "ls", "--json", "--since", "1w")).Output);
         var withState = (await RunAsync("alarm", "ls", "--json", "--until", "1w", "--with-state")).Output;
         Assert.Equal("open", JsonElement.Parse(withState).GetProperty("state").GetString());
@@ -81,7 +81,7 @@ public sealed class OperatorCommandTests : OperatorCommands
     public async Task Json_for_terminals_and_pipes_leaves_quotes_signs_and_letters_as_they_are()
     {
         Deliver(1, FakeReplica.Logins(0, 2, message: "<a+b> it's \u00fc\u001b[31m\u009b"));
-        var id = JsonDocument.Parse((await RunAsync("alarm", "ls", "--json")).Output).RootElement.GetProperty("id").GetString()!;
+        var id = JsonElement.Parse((await RunAsync("alarm", "ls", "--json")).Output).GetProperty("id").GetString()!;
         var (_, output, _) = await RunAsync("alarm", "show", id, "--json");
         Assert.Contains("\"message\":\"<a+b> it's \u00fc\\u001B[31m\\u009B\"", output, StringComparison.Ordinal);
 
@@ -110,7 +110,7 @@ public sealed class OperatorCommandTests : OperatorCommands
         var (code, output, error) = await RunAsync("alarm", "ls", "--json");
         Assert.Equal((0, ""), (code, code == 0 ? "" : error));
         Assert.Contains("Unconfirmed alarms: 1. Fewer than 2 replicas report them", error, StringComparison.Ordinal);
-        (_, output, error) = await RunAsync("alarm", "show", JsonDocument.Parse(output).RootElement.GetProperty("id").GetString()!);
+        (_, output, error) = await RunAsync("alarm", "show", JsonElement.Parse(output).GetProperty("id").GetString()!);
         Assert.Contains("edge1/7/1/0: fewer than f+1 replicas report this event identically", error, StringComparison.Ordinal);
         Assert.EndsWith("events:\n", output, StringComparison.Ordinal);
     }
@@ -172,7 +172,7 @@ public sealed class OperatorCommandTests : OperatorCommands
 
         foreach (var replica in Replicas) replica.Lie = status => status with { AgreementTrouble = "new events cannot be agreed on" };
         (code, output, _) = await RunAsync("status", "--json");
-        var status = JsonDocument.Parse(output).RootElement;
+        var status = JsonElement.Parse(output);
         Assert.Equal(1, code);
         Assert.Equal("new events cannot be agreed on", status.GetProperty("trouble").GetString());
         Assert.False(status.GetProperty("agreed").GetBoolean());
@@ -216,7 +216,7 @@ public sealed class OperatorCommandTests : OperatorCommands
 
         static string LastLine(string lines) => lines.TrimEnd().Split('\n')[^1]; // On a busy machine a replica is told to be slow before.
         static IEnumerable<string?> IdsOf(string lines) => lines.TrimEnd().Split('\n')
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("event.id").GetString());
+            .Select(line => JsonElement.Parse(line).GetProperty("event.id").GetString());
     }
 
     [Fact]

@@ -76,7 +76,7 @@ public sealed class OutputTests
         Assert.DoesNotContain(printed, c => char.IsControl(c) || char.GetUnicodeCategory(c) == System.Globalization.UnicodeCategory.Format);
         Assert.Equal(
             document.RootElement.GetProperty("message").GetString(),
-            JsonDocument.Parse(printed).RootElement.GetProperty("message").GetString());
+            JsonElement.Parse(printed).GetProperty("message").GetString());
     }
 
     [Theory]

@@ -11,9 +11,9 @@ public sealed class HostileInputTests
     private static readonly byte[][] Seeds =
     [
         .. Lines("syslog-vectors.jsonl", "own-syslog-vectors.jsonl")
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("input_b64").GetBytesFromBase64()),
+            .Select(line => JsonElement.Parse(line).GetProperty("input_b64").GetBytesFromBase64()),
         .. Lines("payload-vectors.jsonl", "own-payload-vectors.jsonl")
-            .Select(line => JsonDocument.Parse(line).RootElement)
+            .Select(line => JsonElement.Parse(line))
             .Select(row => System.Text.Encoding.UTF8.GetBytes(
                 $"<38>Nov 20 12:00:01 h {row.GetProperty("app").GetString()}[1]: {row.GetProperty("message").GetString()}")),
     ];

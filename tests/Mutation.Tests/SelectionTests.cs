@@ -21,12 +21,12 @@ public sealed class SelectionTests
 
         await AssertRunsAsync(1);
         sample.Write("docs/page.md", "A page.");
-        sample.Write("tests/Simulation.Tests/bin/Release/net10.0/NotLoaded.dll", "");
+        sample.Write("tests/Simulation.Tests/bin/Release/net11.0/NotLoaded.dll", "");
         sample.Build(Source);
         await AssertRunsAsync(0);
         await AssertRunsAsync(1, "--restart");
 
-        sample.Write("tests/Simulation.Tests/bin/Release/net10.0/data.txt", "Data.");
+        sample.Write("tests/Simulation.Tests/bin/Release/net11.0/data.txt", "Data.");
         await AssertRunsAsync(1);
 
         sample.Write(MutantsFile, Entry("Unclamped", "? Limit : value", "? 0 : value"));

@@ -58,7 +58,7 @@ public sealed class InteractionTests
     private static string FolderOfSources()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!Directory.Exists(Path.Combine(folder.FullName, "Interactions")) || folder.Name == "net10.0")
+        while (!Directory.Exists(Path.Combine(folder.FullName, "Interactions")) || folder.Name == "net11.0")
             folder = folder.Parent ?? throw new DirectoryNotFoundException("Interactions");
         return Path.Combine(folder.FullName, "Interactions");
     }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Massif.Domain;
 
 namespace Massif.WebConsole.Tests;

@@ -20,25 +20,24 @@ internal sealed class ProcessCsvReader(ProcessLog log, ProcessLogOptions options
         var (columns, delimiter, headerLine) = FindHeader(text, options);
         if (columns is not { Error: null }) throw new FormatException(columns?.Error ?? "is empty");
         log.Choices.AddRange(columns.Choices);
-        using var csv = Csv.Open(text, delimiter, LengthMax);
-        var (line, width) = (headerLine + 1, columns.Found.Where(column => column != columns.Person).Max() + 1);
+        var width = columns.Found.Where(column => column != columns.Person).Max() + 1;
         try
         {
-            for (; csv.Read(); line = headerLine + csv.RawRow + 1)
+            foreach (var row in Csv.Read(text, delimiter, LengthMax))
             {
                 cancel.ThrowIfCancellationRequested();
-                var cells = csv.Record!;
+                var (line, cells) = (headerLine + row.Line, row.Cells);
                 if (cells.All(string.IsNullOrWhiteSpace) || cells.SequenceEqual(columns.Header)) continue;
-                if (csv.RawRecord.AsSpan().Trim() is var raw && raw.Count('"') % 2 == 1 && raw.ContainsAny('\n', '\r'))
+                if (row.Raw.AsSpan().Trim() is var raw && raw.Count('"') % 2 == 1 && raw.ContainsAny('\n', '\r'))
                     throw new FormatException($"line {line}: a quote is not closed");
                 if (cells.Length < width || !cells.Skip(columns.Header.Length).All(string.IsNullOrWhiteSpace))
                     throw new FormatException($"line {line}: expected {columns.Header.Length} columns, but found {cells.Length}");
                 AddRow(cells, columns, line);
             }
         }
-        catch (MaxFieldSizeException)
+        catch (CsvFormatException tooLong)
         {
-            throw new FormatException($"line {line}: a value exceeds 1 MiB, or a quote is not closed");
+            throw new FormatException($"line {headerLine + tooLong.LineNumber}: a value exceeds 1 MiB, or a quote is not closed");
         }
 
         if (_ambiguous is not null && _canBeDayFirst && _canBeMonthFirst)

@@ -89,19 +89,19 @@ internal sealed class ScanInput
     {
         var (titles, width) = (Head[headerAt..].Split('\r', '\n')[0].Trim(), 0);
         using var stream = Open();
-        using var csv = Csv.Open(new StreamReader(stream), Csv.DelimiterOf(titles));
-        for (stream.BeginItem(); csv.Read(); stream.BeginItem())
+        stream.BeginItem();
+        foreach (var (_, line, cells, raw, _) in Csv.Read(new StreamReader(stream), Csv.DelimiterOf(titles)))
         {
-            var (cells, raw) = (csv.Record!, csv.RawRecord);
+            stream.BeginItem();
             if (width == 0 && raw.Mentions(titles)) width = Array.FindLastIndex(cells, cell => cell.Trim() != "") + 1;
             if (width == 0 || cells.All(string.IsNullOrWhiteSpace) || cells[0].StartsWith('#')) continue;
             if (cells.Length < width) throw Invalid("columns are missing, so the file is truncated or damaged");
             if (raw.AsSpan().Count('"') % 2 == 1) throw Invalid("a quote is not closed, so the file is truncated or damaged");
             if (!cells.Skip(width).All(string.IsNullOrWhiteSpace)) throw Invalid("it has more columns than the header");
-            yield return (csv.RawRow, cells);
-        }
+            yield return (line, cells);
 
-        FormatException Invalid(string cause) => new($"line {csv.RawRow}: {cause}");
+            FormatException Invalid(string cause) => new($"line {line}: {cause}");
+        }
     }
 
     private static string? CauseOf(Exception failed) => failed switch

@@ -1,13 +1,10 @@
-using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using CsvHelper;
-using CsvHelper.Configuration;
-using CsvHelper.Delegates;
 
 namespace Massif.Admin;
 
-/// <summary>A row of a CSV file, with the lines on which it begins and ends. Its cells are trimmed, and at least one has a value.</summary>
+/// <summary>A row of a CSV file, with the lines on which it begins and ends.</summary>
 internal sealed record CsvRow(int Line, int LastLine, string[] Cells, string Raw, string Delimiter)
 {
     /// <summary>Gets whether a quote is not closed. One inside a cell without quotes, as in 24" monitor, is only a character.</summary>
@@ -23,39 +20,46 @@ internal static partial class Csv
 
     private const int RowLengthMax = 64 * 1024;
 
-    // CsvHelper prefers the culture's list separator if every line has it. Commas are common inside values, and tabs are not.
-    private static readonly CsvConfiguration Detection = new(new CultureInfo("") { TextInfo = { ListSeparator = "\t" } })
+    private static readonly CsvReaderOptions Options = new()
     {
-        Delimiter = ",",
-        DetectDelimiterValues = [.. Delimiters.Select(char.ToString)],
+        HasHeader = false,
+        DetectSeparatorHint = false,
+        SeparatorCandidates = Delimiters,
+        TrackLineNumbers = true,
+        TrimWhitespace = true,
+        WhitespaceCharacters = " ",
     };
 
-    /// <summary>Returns the most frequent of the delimiters that all these rows have; a comma if there is none.</summary>
-    public static string DelimiterOf(params IEnumerable<string> rows) =>
-        // CsvHelper ignores the last line of a sample, and prefers tabs only if two remain.
-        ConfigurationFunctions.GetDelimiter(new GetDelimiterArgs(string.Concat(rows.Select(row => $"{row}\n{row}\n")) + "-", Detection));
+    /// <summary>Returns the delimiter that these rows have most regularly; a comma if there is none.</summary>
+    public static string DelimiterOf(params IEnumerable<string> rows)
+    {
+        // Commas are common inside values, and tabs are not.
+        string[] sample = [.. rows];
+        if (sample.Length > 0 && sample.All(row => Read(new StringReader(row), "\t").Any(read => read.Cells.Length > 1))) return "\t";
+        using var csv = CsvReader.FromText(string.Join('\n', sample), Options);
+        return csv.Separator is not '\t' and var found ? $"{found}" : ",";
+    }
 
-    /// <summary>Creates a parser that takes a stray quote for a character, and returns empty lines.</summary>
-    public static CsvParser Open(TextReader text, string delimiter, int cellLengthMax = 0) =>
-        new(text, new CsvConfiguration(CultureInfo.InvariantCulture)
+    /// <summary>Returns the rows of a text as they are, and disposes it. A stray quote is taken for a character.</summary>
+    /// <exception cref="CsvFormatException">A row has more than <paramref name="bytesMax"/> bytes.</exception>
+    public static IEnumerable<CsvRow> Read(TextReader text, string delimiter, int? bytesMax = null)
+    {
+        using var csv = CsvReader.Create(text, Options with { Separator = delimiter[0], MaxRecordSize = bytesMax });
+        while (csv.Read())
         {
-            Delimiter = delimiter,
-            BadDataFound = null,
-            IgnoreBlankLines = false,
-            TrimOptions = TrimOptions.Trim,
-            WhiteSpaceChars = [' '],
-            MaxFieldSize = cellLengthMax,
-        });
+            var (line, raw) = ((int)csv.LineNumber, csv.Current.ToString());
+            yield return new(line, line + LineBreak().Count(raw.AsSpan().TrimEnd()), csv.Current.ToArray(), raw, delimiter);
+        }
+    }
 
-    /// <summary>Returns the rows of a text, and disposes it.</summary>
+    /// <summary>Returns the rows of a text that have a value, with trimmed cells, and disposes it.</summary>
     public static IEnumerable<CsvRow> RowsOf(TextReader text, string delimiter, int columnsMax = int.MaxValue)
     {
-        using var csv = Open(text, delimiter);
-        for (var line = 1; csv.Read(); line = csv.RawRow + 1)
+        foreach (var row in Read(text, delimiter))
         {
-            if (csv.Count > columnsMax) throw new FormatException($"line {line} has more than {columnsMax:N0} columns");
-            var cells = Array.ConvertAll(csv.Record ?? [], cell => cell.Trim());
-            if (cells.Any(cell => cell.Length > 0)) yield return new(line, csv.RawRow, cells, csv.RawRecord, delimiter);
+            if (row.Cells.Length > columnsMax) throw new FormatException($"line {row.Line} has more than {columnsMax:N0} columns");
+            var cells = Array.ConvertAll(row.Cells, cell => cell.Trim());
+            if (cells.Any(cell => cell.Length > 0)) yield return row with { Cells = cells };
         }
     }
 
@@ -73,8 +77,11 @@ internal static partial class Csv
         }
     }
 
-    [GeneratedRegex("""\A"?sep=([^\r\n"])"?[,; \t]*\z""", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("""\A"?sep=([\t -!#-~])"?[,; \t]*\z""", RegexOptions.IgnoreCase)]
     private static partial Regex SeparatorLine();
+
+    [GeneratedRegex(@"\r\n?|\n")]
+    private static partial Regex LineBreak();
 
     // A quoted cell can wrap.
     private static string? ReadRow(TextReader text)

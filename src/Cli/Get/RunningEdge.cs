@@ -46,7 +46,8 @@ internal sealed class RunningEdge
             || (e is OperationCanceledException && !cancel.IsCancellationRequested))
         {
             var reason = e is OperationCanceledException ? $"no response within {Timeout.TotalSeconds:0} s" : e.Message;
-            await parse.InvocationConfiguration.Error.WriteLineAsync($"There is no running edge at {edge}: {EventText.Printable(reason)}");
+            await parse.InvocationConfiguration.Error.WriteLineAsync(
+                $"There is no running edge at {edge}: {EventText.Printable(reason)}", CancellationToken.None);
             return (ExitCodes.Failed, null);
         }
     }

@@ -38,7 +38,7 @@ public sealed class RecordJson(IJsonTypeInfoResolver types)
         TypeInfoResolver = types.WithAddedModifier(RejectIncomplete),
     };
 
-    private JsonTypeInfo<T> TypeOf<T>() => (JsonTypeInfo<T>)_options.GetTypeInfo(typeof(T));
+    private JsonTypeInfo<T> TypeOf<T>() => _options.GetTypeInfo<T>();
 
     /// <summary>The serializer alone accepts a missing property and a null in a list, even where the type forbids null.</summary>
     private static void RejectIncomplete(JsonTypeInfo type)

@@ -48,7 +48,8 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
         if (HecProtocol.IsHealth(path) || path == "/ready") // The second is Loki's.
         {
             var room = RoomAsync();
-            await HecProtocol.WriteHealthAsync(http, await Task.WhenAny(room, Task.Delay(HealthTimeout, context.Time)) == room);
+            await room.WaitAsync(HealthTimeout, context.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await HecProtocol.WriteHealthAsync(http, room.IsCompleted);
             return;
         }
 

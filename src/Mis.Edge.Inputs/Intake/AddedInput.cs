@@ -37,7 +37,8 @@ internal sealed class AddedInput : IAsyncDisposable
         while (!_stop.IsCancellationRequested)
         {
             var run = runOnce(_stop.Token);
-            if (await Task.WhenAny(run, Task.Delay(Backoff)) != run) Error = null;
+            await run.WaitAsync(Backoff).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!run.IsCompleted) Error = null;
             await run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (run.Exception?.InnerException is { } failure) Error = $"the input {name} failed: {failure.Message}";
             await Task.Delay(Backoff, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -319,7 +319,7 @@ public sealed class TcpListenerCollector : IDisposable
         HashSet<TcpConnection> quiet = [];
         while (_sink.ReadsToTheEnd && !served.IsCompleted && !_sinkFailed.Task.IsFaulted && _time.GetElapsedTime(began) < LongestEnd)
         {
-            await Task.WhenAny(served, Task.Delay(EndInterval, _time));
+            await served.WaitAsync(EndInterval, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             foreach (var (connection, _) in all)
             {
                 // Twice in a row, because the first time another thread may just have taken bytes from the socket.

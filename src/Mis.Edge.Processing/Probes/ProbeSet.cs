@@ -66,7 +66,7 @@ public static class ProbeSet
     }
 
     private static bool Passes(ProbeOfFile probe, ParserSet parsers) =>
-        probe.Examples.All(example => !example.Check(probe, parsers.Translator).Any());
+        probe.Examples.All(example => example.Check(probe, parsers.Translator).Count == 0);
 
     private static string Names() => string.Join(", ", Standard.Select(one => one.Probe.Name.Text));
 

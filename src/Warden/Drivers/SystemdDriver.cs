@@ -84,7 +84,8 @@ internal sealed class SystemdDriver(WardenOptions options, NodeRole role) : INod
     {
         while (true)
         {
-            var hasEnded = await Task.WhenAny(run, Task.Delay(StartPoll)) == run;
+            await run.WaitAsync(StartPoll).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var hasEnded = run.IsCompleted;
             if (await LastStartAsync() is not "0" and var start && start != earlier) return true;
             if (hasEnded) return false;
         }

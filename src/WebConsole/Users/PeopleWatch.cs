@@ -75,7 +75,11 @@ internal sealed class PeopleWatch : BackgroundService
     public Person? Find(string name) => Find(name, _now, _groups);
 
     /// <summary>Asks the replicas for a request that is waiting. If they hang, the last list holds.</summary>
-    public Task RefreshAsync() => _now is null ? AskAsync(default) : Task.WhenAny(AskAsync(default), Task.Delay(RefreshTimeout));
+    public async Task RefreshAsync()
+    {
+        if (_now is null) await AskAsync(default);
+        else await AskAsync(default).WaitAsync(RefreshTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     /// <summary>Asks the replicas now. Callers that are waiting share the next query.</summary>
     public async Task AskAsync(CancellationToken cancel)

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Claims;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
@@ -6,6 +7,7 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace Massif.WebConsole;
 
 /// <summary>The visitor of a console for a team. A role that changes counts at once, also on a page that is open.</summary>
+[SuppressMessage("Usage", "BL0013", Justification = "A connection keeps its session, which is checked at each use.")]
 internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, TeamUsers users, SigningKey key)
     : CurrentUser
 {

@@ -29,7 +29,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Contains($"alarm {first} closed: blocked", (await DoAsync("history")).Output, StringComparison.Ordinal);
 
         var (_, cases, _) = await DoAsync("alarm", "ls", "--all", "--cases");
-        var states = cases.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonDocument.Parse(line).RootElement)
+        var states = cases.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))
             .Select(one => one.GetProperty("state").GetString());
         Assert.Equal(["closed", "open"], states.Order()); // A snooze is a time, which passes.
     }
@@ -98,7 +98,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Equal((0, ""), (code, error));
         Assert.EndsWith($"for logins source.ip=192.0.2.1: our own scanner\nalarm {first} closed\n", output, StringComparison.Ordinal);
         Assert.Contains("  holds  ", (await DoAsync("alarm", "exceptions")).Output, StringComparison.Ordinal);
-        var json = JsonDocument.Parse((await DoAsync("alarm", "exceptions", "--json")).Output).RootElement;
+        var json = JsonElement.Parse((await DoAsync("alarm", "exceptions", "--json")).Output);
         Assert.Equal((true, 0), (json.GetProperty("holds").GetBoolean(), json.GetProperty("held").GetInt32()));
 
         Assert.Equal(0, (await DoAsync("alarm", "unexcept", "1")).Code);
@@ -141,7 +141,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
 
     private async Task<string[]> ListAsync(params string[] options) =>
         [.. (await DoAsync(["alarm", "ls", "--json", .. options])).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("id").GetString()!)];
+            .Select(line => JsonElement.Parse(line).GetProperty("id").GetString()!)];
 
     private async Task ExpectAsync(int code, string message, params string[] arguments)
     {

@@ -14,7 +14,7 @@ public sealed class IncidentCommandTests : OperatorCommands
         await File.WriteAllTextAsync(assets, "assets:\n  - {name: Payroll, addresses: [192.0.2.0/24], worth: 5, owner: ann}\n");
 
         var incidents = (await DoAsync("incident", "ls", "--json")).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(line => JsonDocument.Parse(line).RootElement).ToList();
+            .Select(line => JsonElement.Parse(line)).ToList();
         Assert.Equal([2, 1], incidents.Select(one => one.GetProperty("alarms").GetArrayLength()));
         Assert.Equal([25 + 2 + 20, 25 + 2 + 5], incidents.Select(one => one.GetProperty("risk").GetInt32()));
         Assert.Equal("192.0.2.1: Failed logins", incidents[0].GetProperty("title").GetString());
@@ -157,7 +157,7 @@ public sealed class IncidentCommandTests : OperatorCommands
     /// <summary>Returns the alarms of the earlier incident.</summary>
     private async Task<(string First, string Second)> EarlierAsync()
     {
-        var incident = JsonDocument.Parse((await DoAsync("incident", "ls", "--json")).Output.Split('\n')[1]).RootElement;
+        var incident = JsonElement.Parse((await DoAsync("incident", "ls", "--json")).Output.Split('\n')[1]);
         var ids = incident.GetProperty("alarms").EnumerateArray().Select(alarm => alarm.GetProperty("id").GetString()!).ToArray();
         return (ids[0], ids[1]);
     }

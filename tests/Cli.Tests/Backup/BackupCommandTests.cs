@@ -87,7 +87,7 @@ public sealed class BackupCommandTests : IDisposable
     public async Task Json_is_the_manifest_of_the_backup()
     {
         var (_, output, _) = await BackUpAsync("edge1", "--json", "--spool");
-        var manifest = JsonDocument.Parse(output).RootElement;
+        var manifest = JsonElement.Parse(output);
         Assert.Equal("edge1", manifest.GetProperty("node").GetString());
         Assert.Equal(1, manifest.GetProperty("epoch").GetInt32());
         Assert.True(manifest.GetProperty("spool").GetBoolean());
@@ -102,7 +102,7 @@ public sealed class BackupCommandTests : IDisposable
         foreach (var name in kept.Append("data/spool_bulk_1-1.log").Append("data/inputs/logs/position.new").Append("data/commands.stop"))
             _directory.Write($"domain/nodes/edge1/{name}", name);
         var (_, output, _) = await BackUpAsync("edge1", "--json");
-        var names = JsonDocument.Parse(output).RootElement.GetProperty("files").EnumerateArray()
+        var names = JsonElement.Parse(output).GetProperty("files").EnumerateArray()
             .Select(file => file.GetProperty("name").GetString()!).ToList();
         Assert.Equal([.. kept, "data/spool_bulk_1-1.log"], names.Take(kept.Length + 1));
         Assert.Contains("data/commands.stop", names);

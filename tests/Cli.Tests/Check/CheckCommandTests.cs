@@ -219,7 +219,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
     }
 
     private static IEnumerable<(string Check, string Detail, string Next)> Lines(string json, string result) =>
-        JsonDocument.Parse(json).RootElement.GetProperty("checks").EnumerateArray()
+        JsonElement.Parse(json).GetProperty("checks").EnumerateArray()
             .Where(line => line.GetProperty("result").GetString() == result)
             .Select(line => (
                 line.GetProperty("check").GetString()!,

@@ -20,7 +20,7 @@ public sealed class RuleVersionCommandTests : OperatorCommands
         Assert.Contains("1 rule added: two", table, StringComparison.Ordinal);
         Assert.Contains("operator  1      1 rule added: three; 2 rules removed: one, two", table, StringComparison.Ordinal);
         var versions = (await DoAsync("rules", "history", "--json")).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.Equal([0, 1, 2, 3], versions.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("number").GetInt32()));
+        Assert.Equal([0, 1, 2, 3], versions.Select(line => JsonElement.Parse(line).GetProperty("number").GetInt32()));
 
         var (code, output, error) = await DoAsync("rules", "rollback", "--to", "1");
         Assert.Equal((0, ""), (code, error));

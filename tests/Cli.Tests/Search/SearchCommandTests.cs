@@ -40,7 +40,7 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.Equal((0, "", $"No matching events.\n{Cause}"), await RunAsync("search", "source.ip == 10.0.0.1"));
         Assert.Equal((0, "", Cause), await RunAsync("search", "source.ip == 10.0.0.1", "--json"));
         Assert.Equal(["edge1/7/1/0", "edge1/7/1/1", "edge1/7/1/2", "edge1/7/2/0", "edge1/7/2/1"], (await RunAsync("search", "--json"))
-            .Output.TrimEnd().Split('\n').Select(line => JsonDocument.Parse(line).RootElement.GetProperty("event.id").GetString()));
+            .Output.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line).GetProperty("event.id").GetString()));
         Assert.Equal((0, "VALUE      COUNT\n192.0.2.1  3\n192.0.2.2  2\n", ""), await RunAsync("search", "--count-by", "source.ip"));
         const string Sql = "SELECT source_ip, count(*) AS n FROM events GROUP BY ALL ORDER BY n";
         Assert.Equal((0, "SOURCE_IP  N\n192.0.2.2  2\n192.0.2.1  3\n", ""), await RunAsync("search", "--sql", Sql));

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Net;
-using System.Net.Http.Json;
 using Massif.Provisioning;
 
 namespace Massif.Cli.Tests.Tenants;

@@ -20,7 +20,7 @@ public sealed class AlarmWorkTests
         Assert.Equal(AlarmState.Closed, StateOf(Count(AlarmWork.None, Says(5, open), Says(6, closed), Says(5, open), Says(6, closed))));
         Assert.Equal(AlarmState.Open, StateOf(Count(AlarmWork.None, Says(5), Says(6, closed), Says(5), Says(5))));
         Assert.False(Count(AlarmWork.None, null, null, null, Says(6, closed)).Answered);
-        Assert.False(Count(AlarmWork.None, JsonDocument.Parse("[]").RootElement, null, null, Says(6, closed)).Answered);
+        Assert.False(Count(AlarmWork.None, JsonElement.Parse("[]"), null, null, Says(6, closed)).Answered);
     }
 
     [Fact]
@@ -84,11 +84,11 @@ public sealed class AlarmWorkTests
     private static JsonElement Json(long change, AlarmCase[] cases, AlarmException[] exceptions, string held)
     {
         string Join(IEnumerable<byte[]> items) => string.Join(',', items.Select(Encoding.UTF8.GetString));
-        return JsonDocument.Parse(
+        return JsonElement.Parse(
             $$"""
             {"change":{{change}},"cases":[{{Join(cases.Select(one => one.ToJson()))}}],
              "exceptions":[{{Join(exceptions.Select(one => one.ToJson()))}}],"held":[{{held}}]}
-            """).RootElement;
+            """);
     }
 
     private static AlarmWork Count(AlarmWork before, params JsonElement?[] answers) => AlarmWorkVote.Count(Options, answers, before);

@@ -26,6 +26,6 @@ public sealed class CommandListTests
     private static CommandList Count(CommandList before, params string?[] answers) =>
         CommandVote.Count(Options, answers.Select(one => one is null ? (JsonElement?)null : Says(one)), before);
 
-    private static JsonElement Says(string more) => JsonDocument.Parse(
-        $$"""{"change": 1, "policy": "second_person: []\nnever: [203.0.113.0/24]\n", "commands": []{{more}}}""").RootElement;
+    private static JsonElement Says(string more) => JsonElement.Parse(
+        $$"""{"change": 1, "policy": "second_person: []\nnever: [203.0.113.0/24]\n", "commands": []{{more}}}""");
 }

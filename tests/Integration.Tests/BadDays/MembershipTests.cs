@@ -144,6 +144,6 @@ public sealed class MembershipTests : IAsyncLifetime
         var (code, output, error) = await InProcess.RunAsync(["history", "--json", "--domain", It.Home]);
         Assert.True(code == 0, output + error);
         return output.TrimEnd().Split('\n')
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("changes").EnumerateArray().First().GetString());
+            .Select(line => JsonElement.Parse(line).GetProperty("changes").EnumerateArray().First().GetString());
     }
 }

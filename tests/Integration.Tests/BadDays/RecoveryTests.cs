@@ -251,6 +251,6 @@ public sealed class RecoveryTests : IAsyncLifetime
     {
         var (code, output, error) = await InProcess.RunAsync(["history", "--json", "--domain", It.Home]);
         Assert.True(code == 0, output + error);
-        return string.Join('\n', JsonDocument.Parse(output.TrimEnd().Split('\n')[^1]).RootElement.GetProperty("changes").EnumerateArray());
+        return string.Join('\n', JsonElement.Parse(output.TrimEnd().Split('\n')[^1]).GetProperty("changes").EnumerateArray());
     }
 }

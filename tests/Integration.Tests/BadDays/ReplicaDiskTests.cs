@@ -95,7 +95,7 @@ public sealed class ReplicaDiskTests : IAsyncLifetime
         (code, output, _) = await It.CommandAsync("alarm", "ls", "--json");
         Assert.Equal(0, code);
         var keys = output.TrimEnd().Split('\n')
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("key").GetProperty("source.ip").GetString());
+            .Select(line => JsonElement.Parse(line).GetProperty("key").GetProperty("source.ip").GetString());
         Assert.Equal(["192.0.2.1", "192.0.2.2"], keys.Order(StringComparer.Ordinal));
     }
 
@@ -110,7 +110,7 @@ public sealed class ReplicaDiskTests : IAsyncLifetime
     private async Task WhatTheySayOfThemselvesAsync()
     {
         var (_, output, _) = await It.CommandAsync("status", "--json");
-        var reports = JsonDocument.Parse(output).RootElement.GetProperty("replicas").EnumerateArray()
+        var reports = JsonElement.Parse(output).GetProperty("replicas").EnumerateArray()
             .Select(replica => replica.GetProperty("report"))
             .ToArray();
         Assert.Equal(["ok", "ok", "ok", "lost"], reports.Select(report => report.GetProperty("vote_log").GetString()));

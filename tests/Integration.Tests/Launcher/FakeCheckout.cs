@@ -10,15 +10,15 @@ internal sealed class FakeCheckout : IDisposable
         #!/usr/bin/env bash
         echo "$*" >> "$FAKE/calls"
         case $1 in
-          --version) [[ ! -f $FAKE/old-sdk ]] || exit 1; echo 10.0.100 ;;
+          --version) [[ ! -f $FAKE/old-sdk ]] || exit 1; echo 11.0.100 ;;
           --list-sdks) echo "8.0.400 [/usr/share/dotnet/sdk]" ;;
-          --list-runtimes) echo "Microsoft.NETCore.App 10.0.0 [/the runtimes]" ;;
+          --list-runtimes) echo "Microsoft.NETCore.App 11.0.0 [/the runtimes]" ;;
           build)
             if [[ -f $FAKE/hold ]]; then : > "$FAKE/holding"; read -r _ < "$FAKE/pipe"; fi
             if [[ -f $FAKE/edits ]]; then echo >> "$(< "$FAKE/edits")"; fi
             if [[ -f $FAKE/broken ]]; then echo "src/A.cs(1,1): error CS1002: ; expected [x]"; exit 1; fi
-            mkdir -p src/Cli/{bin/Release/net10.0,obj} && : > src/Cli/bin/Release/net10.0/massif.dll
-            echo "  Cli -> $PWD/src/Cli/bin/Release/net10.0/massif.dll" ;;
+            mkdir -p src/Cli/{bin/Release/net11.0,obj} && : > src/Cli/bin/Release/net11.0/massif.dll
+            echo "  Cli -> $PWD/src/Cli/bin/Release/net11.0/massif.dll" ;;
           test)
             name=$(basename "$2" .dll) && name=${name#Massif.}
             nice > "$FAKE/$name.niceness"
@@ -90,7 +90,7 @@ internal sealed class FakeCheckout : IDisposable
         Scripts.Write(_fake["crossgen"], """
             #!/usr/bin/env bash
             echo "crossgen ${1##*/}" >> "$FAKE/calls"
-            [[ ! -f $FAKE/crossgen-fails && $* == *"-r /the runtimes/10.0.0/"* ]] || exit 1
+            [[ ! -f $FAKE/crossgen-fails && $* == *"-r /the runtimes/11.0.0/"* ]] || exit 1
             mkdir -p "${3%/*}" && { printf 'native '; cat "$1"; } > "$3"
             """);
         _root.Write("src/Cli/obj/crossgen.path", _fake["crossgen"] + "\n");

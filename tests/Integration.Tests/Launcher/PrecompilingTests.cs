@@ -3,7 +3,7 @@ namespace Massif.Integration.Tests.Launcher;
 [Trait(Tier.Name, Tier.System)]
 public sealed class PrecompilingTests : IDisposable
 {
-    private const string Built = "src/Cli/bin/Release/net10.0";
+    private const string Built = "src/Cli/bin/Release/net11.0";
     private readonly FakeCheckout _checkout = new();
 
     private IEnumerable<string> Compiled => _checkout.Calls.Where(call => call.StartsWith("crossgen ", StringComparison.Ordinal))

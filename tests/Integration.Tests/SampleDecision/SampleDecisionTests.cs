@@ -70,7 +70,7 @@ public sealed class SampleDecisionTests
         }
 
         await BashAsync(source, "\"$2\" build src/Cli -c Release -nologo -v quiet -p:RunAnalyzers=false --disable-build-servers");
-        return [SelfCommand.Line[0], Path.Combine(source, "src/Cli/bin/Release/net10.0/massif.dll")];
+        return [SelfCommand.Line[0], Path.Combine(source, "src/Cli/bin/Release/net11.0/massif.dll")];
     }
 
     private static async Task BashAsync(string directory, string script)

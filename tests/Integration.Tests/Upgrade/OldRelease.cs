@@ -8,6 +8,7 @@ internal sealed class OldRelease(string program)
 {
     private const string Output = "src/Cli/bin/Release/net10.0";
 
+    // The release names an older SDK and runtime, which this machine need not have.
     // The last step is a rename, so an interrupted run leaves no incomplete program.
     private const string Build = $"""
         set -euo pipefail
@@ -15,7 +16,8 @@ internal sealed class OldRelease(string program)
         track_processes
         trap stop_tracked_processes EXIT
         git -C "$1" archive "$2" | tar -x
-        "$3" build src/Cli -c Release -nologo -v quiet -p:RunAnalyzers=false
+        rm global.json
+        "$3" build src/Cli -c Release -nologo -v quiet -p:RunAnalyzers=false -p:RollForward=Major -p:RestoreLockedMode=false
         mkdir -p "$(dirname "$4")"
         rm -rf "$4.part"
         mv {Output} "$4.part"

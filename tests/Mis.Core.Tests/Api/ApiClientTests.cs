@@ -144,7 +144,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         await StartAsync(limits);
         _replica.Deliver(1, FakeReplica.Logins(0, 2));
         var page = await (await AskAsync(_domain.Operator(), "/v1/alarms")).Content.ReadAsStringAsync(_timeout.Token);
-        var id = JsonDocument.Parse(page).RootElement.GetProperty("alarms")[0].GetProperty("alarm").GetProperty("id").GetString();
+        var id = JsonElement.Parse(page).GetProperty("alarms")[0].GetProperty("alarm").GetProperty("id").GetString();
 
         var disk = new TaskCompletionSource();
         _replica.SlowDisk = disk.Task;
@@ -192,6 +192,6 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
     private async Task<string?> ErrorOfAsync(HttpResponseMessage answer)
     {
         Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
-        return JsonDocument.Parse(await answer.Content.ReadAsStringAsync(_timeout.Token)).RootElement.GetProperty("error").GetString();
+        return JsonElement.Parse(await answer.Content.ReadAsStringAsync(_timeout.Token)).GetProperty("error").GetString();
     }
 }

@@ -169,6 +169,6 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
     private async Task<JsonElement> GetAsync(string path)
     {
         using var client = TestHttp.Client(_api.Endpoint, _domain.Operator());
-        return JsonDocument.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token)).RootElement;
+        return JsonElement.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token));
     }
 }

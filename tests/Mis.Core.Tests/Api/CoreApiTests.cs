@@ -201,7 +201,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     private async Task<JsonElement> GetAsync(string path)
     {
         var text = await Client(_domain.Operator()).GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token);
-        return JsonDocument.Parse(text).RootElement;
+        return JsonElement.Parse(text);
     }
 
     private async Task RefusedAsync(string path, HttpStatusCode status)
@@ -209,6 +209,6 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
         using var answer = await Client(_domain.Operator()).GetAsync(new Uri(path, UriKind.Relative), _timeout.Token);
         Assert.Equal(status, answer.StatusCode);
         var text = await answer.Content.ReadAsStringAsync(_timeout.Token);
-        Assert.NotEmpty(JsonDocument.Parse(text).RootElement.GetProperty("error").GetString()!);
+        Assert.NotEmpty(JsonElement.Parse(text).GetProperty("error").GetString()!);
     }
 }

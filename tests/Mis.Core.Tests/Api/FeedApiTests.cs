@@ -119,5 +119,5 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     }
 
     private async Task<JsonElement> GetAsync(string path) =>
-        JsonDocument.Parse(await _client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token)).RootElement;
+        JsonElement.Parse(await _client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token));
 }

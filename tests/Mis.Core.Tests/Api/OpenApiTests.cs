@@ -146,7 +146,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/restart-point")]
     public async Task An_answer_is_as_the_document_says(string path, string more = "", int status = 200)
     {
-        var alarms = JsonDocument.Parse(await GetAsync("/v1/alarms")).RootElement.GetProperty("alarms");
+        var alarms = JsonElement.Parse(await GetAsync("/v1/alarms")).GetProperty("alarms");
         var id = alarms[0].GetProperty("alarm").GetProperty("id").GetString();
         var asked = path
             .Replace("{id}", id, StringComparison.Ordinal)

@@ -104,7 +104,7 @@ public sealed class ResponseLimiterTests
         var answered = AnswerAsync(client, body, length, time.Token);
         if (!inTime) await time.CancelAsync(); // It waits for its turn by now.
         await answered;
-        var answer = JsonDocument.Parse(Encoding.UTF8.GetString(body.ToArray())).RootElement;
+        var answer = JsonElement.Parse(Encoding.UTF8.GetString(body.ToArray()));
         return answer.ValueKind == JsonValueKind.Object ? answer.GetProperty("error").GetString()! : "";
     }
 }

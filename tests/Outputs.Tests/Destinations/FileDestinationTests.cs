@@ -269,7 +269,7 @@ public abstract class FileDestinationTests(bool packs) : IDisposable
     protected static IReadOnlyList<OutputRecord> Block(string message) => Samples.Records(new EcsFormat(), $"<13>{message}");
 
     protected IEnumerable<string> Messages(string file) => LinesOf(file).Select(line =>
-        System.Text.Json.JsonDocument.Parse(line).RootElement.GetProperty("message").GetString()!);
+        System.Text.Json.JsonElement.Parse(line).GetProperty("message").GetString()!);
 
     private string[] LinesOf(string file)
     {

@@ -13,7 +13,7 @@ public sealed class EcsFormatTests
     [Fact]
     public void An_event_has_its_id_and_its_fields()
     {
-        var json = JsonDocument.Parse(Assert.Single(Samples.Format(_format, Samples.FailedLogin))).RootElement;
+        var json = JsonElement.Parse(Assert.Single(Samples.Format(_format, Samples.FailedLogin)));
         Assert.Equal("edge1/7/1/0", json.GetProperty("event.id").GetString());
         Assert.Equal("203.0.113.7", json.GetProperty("source.ip").GetString());
     }
@@ -85,13 +85,13 @@ public sealed class EcsFormatTests
         Assert.Equal(5, json.GetProperty("massif.alarm").GetProperty("events").GetArrayLength());
     }
 
-    private JsonElement Parse(Alarm alarm) => JsonDocument.Parse(Samples.Text(to => _format.Write(to, alarm))).RootElement;
+    private JsonElement Parse(Alarm alarm) => JsonElement.Parse(Samples.Text(to => _format.Write(to, alarm)));
 
     private static (string? Kind, string? Message) Read(Action<IBufferWriter<byte>> write)
     {
         var bytes = new ArrayBufferWriter<byte>();
         write(bytes);
-        var json = JsonDocument.Parse(bytes.WrittenMemory).RootElement;
+        var json = JsonElement.Parse(bytes.WrittenSpan);
         Assert.NotEqual("", json.GetProperty("event.id").GetString());
         return (json.GetProperty("event.kind").GetString(), json.GetProperty("message").GetString());
     }

@@ -89,5 +89,5 @@ public sealed class OcsfFormatTests
 
     private JsonElement Event(string line) => Parse(Samples.Format(_format, line)[0]);
 
-    private static JsonElement Parse(string json) => JsonDocument.Parse(json).RootElement;
+    private static JsonElement Parse(string json) => JsonElement.Parse(json);
 }

@@ -10,7 +10,7 @@ public sealed class OtelFormatTests
     [Fact]
     public void An_event_is_a_log_record_with_64_bit_numbers_as_strings()
     {
-        var json = JsonDocument.Parse(Samples.Format(_format, Samples.FailedLogin)[0]).RootElement;
+        var json = JsonElement.Parse(Samples.Format(_format, Samples.FailedLogin)[0]);
         Assert.Equal("1795176001000000000", json.GetProperty("timeUnixNano").GetString());
         Assert.Equal("1795177800000000000", json.GetProperty("observedTimeUnixNano").GetString());
         Assert.Equal(9, json.GetProperty("severityNumber").GetInt32()); // INFO.
@@ -29,7 +29,7 @@ public sealed class OtelFormatTests
     [Fact]
     public void A_time_before_1970_is_left_out_because_the_protocol_has_none()
     {
-        var json = JsonDocument.Parse(Samples.Format(_format, "<13>1 1969-12-31T23:59:59Z h app - - - x")[0]).RootElement;
+        var json = JsonElement.Parse(Samples.Format(_format, "<13>1 1969-12-31T23:59:59Z h app - - - x")[0]);
         Assert.False(json.TryGetProperty("timeUnixNano", out _));
         Assert.Equal("1795177800000000000", json.GetProperty("observedTimeUnixNano").GetString());
     }

@@ -85,7 +85,7 @@ public sealed class TemplateFormatTests
     public void Json_values_come_back_unchanged_inside_and_outside_strings()
     {
         const string Template = """{"a":{"in":"\"{{message}}\""},"out":{{message}},"n":{{@timestamp|epoch}},"none":{{source.ip}}}""";
-        var json = JsonDocument.Parse(Render(Template, "json", Hostile)).RootElement;
+        var json = JsonElement.Parse(Render(Template, "json", Hostile));
         Assert.Equal($"\"{Hostile}\"", json.GetProperty("a").GetProperty("in").GetString());
         Assert.Equal(Hostile, json.GetProperty("out").GetString());
         Assert.Equal(1_795_176_001, json.GetProperty("n").GetInt64());

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;

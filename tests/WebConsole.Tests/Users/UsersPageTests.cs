@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;

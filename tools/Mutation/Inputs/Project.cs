@@ -9,12 +9,12 @@ internal sealed record Project(string Root, string Folder)
 {
     public string FullPath => Path.Combine(Root, Folder);
 
-    public string OutputDirectory => Path.Combine(FullPath, "bin/Release/net10.0");
+    public string OutputDirectory => Path.Combine(FullPath, "bin/Release/net11.0");
 
     public string AssemblyPath => Path.Combine(OutputDirectory, $"Massif.{Path.GetFileName(Folder)}.dll");
 
     /// <summary>Gets the file in which Directory.Build.targets records the compiler's arguments, one per line.</summary>
-    public string CompilerArgumentsPath => Path.Combine(FullPath, "obj/Release/net10.0/compiler-arguments.txt");
+    public string CompilerArgumentsPath => Path.Combine(FullPath, "obj/Release/net11.0/compiler-arguments.txt");
 
     /// <summary>Returns the project whose folder has a path from the root, or null. The path need not exist.</summary>
     public static Project? Containing(string root, string path)

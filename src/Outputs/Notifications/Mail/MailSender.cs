@@ -49,7 +49,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         var upload = new Upload(timeout);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         var server = new ServerCheck(options.Server, options.CaFile);
-        using var client = new Client(isLimited: limit is not null, refused)
+        using var client = new Client(isLimited: limit is not null)
         {
             CheckCertificateRevocation = false,
             Timeout = Timeout.Infinite, // Its default of two minutes would cut the limits here short.
@@ -60,7 +60,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
             await ConnectAsync(client, end.Token);
             if (options is { UserName: { } user, PasswordFile: { } file })
                 await client.AuthenticateAsync(user, HttpSecrets.Read(file), end.Token);
-            await client.SendAsync(mail, end.Token, upload);
+            await client.SendAsync(new Request(mail, refused) { TransferProgress = upload }, end.Token);
         }
         catch (SmtpCommandException failure) when (failure.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
         {
@@ -160,8 +160,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         }
     }
 
-    /// <summary>One wrong address must not keep the mail from the others.</summary>
-    private sealed class Client(bool isLimited, List<RefusedRecipient> refused) : SmtpClient
+    private sealed class Client(bool isLimited) : SmtpClient
     {
         protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
             string host, RemoteCertificateValidationCallback remoteCertificateValidationCallback)
@@ -170,11 +169,15 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
             if (isLimited) tls.CertificateChainPolicy = ServerCheck.OfflinePolicy();
             return tls;
         }
+    }
 
-        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-            refused.Add(new(mailbox.Address, response.StatusCode, response.Response));
+    /// <summary>One wrong address must not keep the mail from the others.</summary>
+    private sealed class Request(MimeMessage mail, List<RefusedRecipient> refused) : SmtpSendRequest(mail)
+    {
+        public override void OnRecipientNotAccepted(MailboxAddress mailbox, SmtpResponse response) =>
+            refused.Add(new(mailbox.Address, response.StatusCode, response.ResponseText));
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) =>
+        public override void OnNoRecipientsAccepted() =>
             throw new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable, "no valid recipients");
     }
 }

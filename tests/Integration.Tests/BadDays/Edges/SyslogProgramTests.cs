@@ -97,7 +97,7 @@ public sealed class SyslogProgramTests(CommonDomain common)
     {
         while (await tail.StandardOutput.ReadLineAsync() is { } line)
         {
-            lock (seen) seen.Add(JsonDocument.Parse(line).RootElement);
+            lock (seen) seen.Add(JsonElement.Parse(line));
         }
     }
 
