@@ -96,7 +96,7 @@ public sealed class ConsoleServer : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         using var timeout = new CancellationTokenSource(ConsolePages.StopTimeout);
-        await _app.StopAsync(timeout.Token);
+        await _app.StopAsync(timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // It repeats failures that it logged.
         await _app.DisposeAsync();
     }
 

@@ -50,7 +50,7 @@ internal sealed class TenantSite(WebApplication app, RequestDelegate pipeline) :
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
-        await app.StopAsync();
+        await app.StopAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // It repeats failures that it logged.
         await app.DisposeAsync();
     }
 
