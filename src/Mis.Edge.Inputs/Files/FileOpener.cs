@@ -96,7 +96,7 @@ internal static class FileOpener
         }
 
         var file = OpenAt(directory, name, NoWaiting | NoTerminal | flags);
-        if (FileStatus.Of(file)?.Identity == status.Identity) return file;
+        if (FileStatus.Of(file)?.Identity == status.Identity) return NonBlockingFile.Prepare(file);
         file.Dispose();
         return null;
     }

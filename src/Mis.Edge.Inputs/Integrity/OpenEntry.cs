@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Massif.Mis.Edge.Processing.LogFiles;
 using Microsoft.Win32.SafeHandles;
 using static System.FormattableString;
 
@@ -91,7 +92,9 @@ internal sealed class OpenEntry(SafeFileHandle handle) : IDisposable
 
     /// <summary>Opens this regular file for reading, without waiting for the holder of a lease; null if that fails.</summary>
     public SafeFileHandle? OpenContents() =>
-        Native.Open(-1, OwnPath, NoWaiting | CloseOnExec) is >= 0 and var descriptor ? new(descriptor, ownsHandle: true) : null;
+        Native.Open(-1, OwnPath, NoWaiting | CloseOnExec) is >= 0 and var descriptor
+            ? NonBlockingFile.Prepare(new(descriptor, ownsHandle: true))
+            : null;
 
     public void Dispose() => handle.Dispose();
 
