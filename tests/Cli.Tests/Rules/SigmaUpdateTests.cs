@@ -193,7 +193,7 @@ public sealed class SigmaUpdateTests : OperatorCommands
         {
             whole[whole.AsSpan().IndexOf("tool-a"u8)] ^= 1;
             await File.WriteAllBytesAsync(download, whole);
-            await ImportAsync(2, "a.yml has a wrong checksum", download);
+            await ImportAsync(2, "is cut off or damaged: The CRC32 checksum", download);
         }
 
         foreach (var id in new[] { "a", "b" }) File.Delete(Path.Combine(Source, "rules", $"{id}.yml"));

@@ -88,19 +88,6 @@ internal sealed class RuleArchive
         return [.. files.Select(file => file with { File = file.File[length..] }).OrderBy(file => file.File, StringComparer.Ordinal)];
     }
 
-    // ZipArchive does not verify it.
-    private static uint Crc32Of(ReadOnlySpan<byte> bytes)
-    {
-        var crc = uint.MaxValue;
-        foreach (var value in bytes)
-        {
-            crc ^= value;
-            for (var bit = 0; bit < 8; bit++) crc = (crc >> 1) ^ ((crc & 1) * 0xEDB88320);
-        }
-
-        return ~crc;
-    }
-
     private void ReadZip(FileStream file)
     {
         using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
@@ -108,8 +95,7 @@ internal sealed class RuleArchive
         {
             if (!Accepts(entry.FullName, entry.Length)) continue;
             using var content = entry.Open();
-            var bytes = Add(entry.FullName, content, entry.Length);
-            if (Crc32Of(bytes) != entry.Crc32) throw new InvalidDataException($"{entry.FullName} has a wrong checksum");
+            Add(entry.FullName, content, entry.Length);
         }
     }
 
@@ -154,12 +140,11 @@ internal sealed class RuleArchive
         return _ruleBytes <= MaxRuleBytes ? true : throw new NotSupportedException($"has more than {MaxRuleBytes >> 20} MiB of rules");
     }
 
-    private byte[] Add(string name, Stream content, long length)
+    private void Add(string name, Stream content, long length)
     {
         var bytes = new byte[length];
         content.ReadExactly(bytes);
         name = name.Replace('\\', '/');
         _files.Add(new(name.StartsWith("./", StringComparison.Ordinal) ? name[2..] : name, TextEncodings.Decode(bytes)));
-        return bytes;
     }
 }
