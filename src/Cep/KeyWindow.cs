@@ -336,10 +336,14 @@ internal struct KeyWindow
     {
         MakeRoom(pool);
         _values.Add(item.Value);
-        var inOrder = _length == 0 || item.Time >= _items[_length - 1].Time;
+        var inOrder = _length == 0 || (item.Time >= _items[_length - 1].Time && !GoesBefore(item, _length - 1, rule));
         end = inOrder ? Append(item, rule) : Insert(item, rule);
         return inOrder;
     }
+
+    // Only tests, such as sequences, depend on the order of events with one time.
+    private readonly bool GoesBefore(in Occurrence item, int place, Rule rule) =>
+        rule.Kind == RuleKind.Test && item.WinsTieWith(_items[place]);
 
     private void MakeRoom(OccurrencePool pool)
     {
@@ -363,6 +367,7 @@ internal struct KeyWindow
     {
         var newest = _items[_length - 1].Time;
         var place = IndexAfter(item.Time);
+        while (place > 0 && GoesBefore(item, place - 1, rule)) place--;
         _items.AsSpan(place, _length - place).CopyTo(_items.AsSpan(place + 1));
         _items[place] = item;
         _length++;

@@ -329,6 +329,9 @@ public enum Feature
 
     /// <summary>Rules, schedules and searches use when an event happened, in whatever order events arrive. Alarms can be late.</summary>
     EventTimes,
+
+    /// <summary>Edges send their small batches together, which rules that count by arrival could not put in order.</summary>
+    PacedRounds,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

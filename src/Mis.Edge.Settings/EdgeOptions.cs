@@ -36,7 +36,7 @@ public sealed record EdgeOptions(
     /// <summary>Gets how long a busy bulk stream collects events while no sender waits for them.</summary>
     public int BusyBatchDelayMilliseconds { get; init; }
 
-    /// <summary>Gets the period of small batches that no rule can match.</summary>
+    /// <summary>Gets the time between the rounds in which small bulk batches leave; 0 for none.</summary>
     public int QuietBatchDelayMilliseconds { get; init; }
 
     /// <summary>Gets the security probes that watch the events of the inputs.</summary>
@@ -96,7 +96,7 @@ public sealed record EdgeOptions(
             section.Integer("partial_frames_mib", 1, 4_096, PartialFrameBytesDefault / Mebibyte) * Mebibyte)
         {
             BusyBatchDelayMilliseconds = (int)section.Integer("busy_batch_delay_ms", 0, 1_000, 25),
-            QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, 250),
+            QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, 350),
             Parsers = parsers,
             Probes = ProbeSet.Read(section, parsers, earlier),
             Pipeline = PipelineSteps.Read(section, earlier),

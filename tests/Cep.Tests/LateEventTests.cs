@@ -62,6 +62,30 @@ public sealed class LateEventTests
         Assert.Equal(AlarmWithdrawal.Refuted, Assert.Single(test.Changes).Timing.Withdrawal);
     }
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(3, 1)]
+    public void Events_of_one_second_count_in_the_order_in_which_they_reached_their_edges(int successDelay, int alarms)
+    {
+        var test = Start(InARow).Take(Late(Now - 9));
+        test.TakeBatchOf(new("edge-2", 0, 1), Succeeded(Now - 5) with { ArrivedAt = Now - 5 + successDelay });
+        test.Take(Late(Now - 5) with { ArrivedAt = Now - 3 });
+        Assert.Equal(alarms, test.Alarms.Count);
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(3, 0)]
+    public void An_answer_of_the_same_second_counts_if_it_reached_its_edge_later(int answerDelay, int alarms)
+    {
+        var test = Start(TestBatches.Rule(threshold: 1) with { Where = "event.outcome == failure", Unless = Success });
+        test.TakeBatchOf(new("edge-2", 0, 1), Succeeded(Now - 5) with { ArrivedAt = Now - 5 + answerDelay });
+        test.Take(Late(Now - 5) with { ArrivedAt = Now - 3 });
+        test.Engine.LatestTime = (Now + Hour) * Second;
+        test.Engine.OnTime(test);
+        Assert.Equal(alarms, test.Alarms.Count);
+    }
+
     [Fact]
     public void An_event_that_is_too_late_is_counted_and_withdraws_nothing()
     {

@@ -1,12 +1,5 @@
 # Defects in the promises of idle edges.
 
-- name: 'H6: an edge requests watermarks only while one holds'
-  patches:
-    - file: src/Mis.Edge/Quiet/QuietFollower.cs
-      find: '!(_hasNotices || HasPromises)'
-      replace: '!_hasNotices'
-  test: IdleEdgeTests.Idle_edges_delay_no_alarm_and_cause_no_further_cut
-
 - name: 'H6: one core decides the watermark'
   patches:
     - file: src/Mis.Edge/Quiet/QuietFollower.cs
@@ -31,7 +24,7 @@
 - name: 'H7: a promise overtakes the open batch'
   patches:
     - file: src/Mis.Edge/Streams/EdgeStreams.cs
-      find: 'Bulk.LastBatch == Bulk.Source.LastBatch && '
+      find: 'Bulk.IsIdle && '
       replace: ''
   test: IdleEdgeTests.An_edge_promises_only_after_closing_its_batch
 

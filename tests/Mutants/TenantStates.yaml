@@ -88,10 +88,3 @@
       find: 'tenant.Correlation.FollowShared();'
       replace: ''
   test: SharedRuleTests.A_shared_rule_counts_in_each_tenant_separately_and_keeps_its_counts_through_a_change
-
-- name: A shared edge holds what the rule of a tenant matches
-  patches:
-    - file: src/Mis.Core/Host/EdgeOutlines.cs
-      find: 'served.All(MatchesLikeProvider)'
-      replace: 'served.Any(MatchesLikeProvider)'
-  test: TenantCostTests.An_edge_gets_the_outline_of_its_owner_and_a_shared_one_none_that_hides_a_match

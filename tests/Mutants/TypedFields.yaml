@@ -7,13 +7,6 @@
       replace: '!isTyped && _field.IsLabel'
   test: TypedFieldTests.Escapes_hide_no_item
 
-- name: The outline misses an escaped item
-  patches:
-    - file: src/Query/Conditions/RuleOutline.cs
-      find: '!label.IsEmpty && AnyItem'
-      replace: 'label.IsEmpty && AnyItem'
-  test: TypedFieldTests.Escapes_hide_no_item
-
 - name: A restored alarm loses its fraction
   patches:
     - file: src/Cep/Engine/OpenAlarmsForm.cs

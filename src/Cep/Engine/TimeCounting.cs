@@ -149,7 +149,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
     {
         var (history, rule) = (entry.History, entry.History.Rule);
         var place = history.Add(item);
-        if (entry.IsInOrder)
+        if (entry.IsInOrder && place == history.Items.Length - 1)
         {
             var window = history.FindLastWindow(after: entry.Newest?.Latest.Time ?? EventTime.Never);
             if (window.IsEmpty) history.Thin(place);
@@ -214,7 +214,8 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         var mayChangeAlarm = history.HasOverdueNear(item.Time);
         if (mayChangeAlarm) _revision.Begin(history);
         if (item.IsOfStep(RuleCompiler.AnswerStep)) history.Answer(item);
-        else history.Wait(alarms.Now < EventTime.Max ? item.ArrivedAt(alarms.Now) : item); // Its answer may be just as late.
+        else if (!history.HasAnswerTo(item))
+            history.Add(alarms.Now < EventTime.Max ? item.ArrivedAt(alarms.Now) : item); // Its answer may be just as late.
         if (mayChangeAlarm) _revision.End(history, mayRefute: true, output);
     }
 

@@ -21,7 +21,6 @@ public sealed class EventMatcher
     private readonly byte[][] _channels;
     private readonly HeaderRules?[] _rulesOfHeader = new HeaderRules?[BatchBuilder.EventsMax]; // For each header of the batch.
     private readonly LinkSource[] _linksOfHeader = new LinkSource[BatchBuilder.EventsMax];
-    private byte[]? _outline;
 
     // Members do not know the lists, and the core adds the rules that read them. So those have a separate budget.
     private readonly RuleBudget _budget = new(), _budgetOfLists = new();
@@ -71,14 +70,10 @@ public sealed class EventMatcher
         set
         {
             _source.Lists = value;
-            _outline = null;
             _index.Reset();
             _ofLists.Reset();
         }
     }
-
-    /// <summary>Gets the <see cref="RuleOutline"/> of all events that can affect an alarm, with the current lists.</summary>
-    public ReadOnlyMemory<byte> Outline => _outline ??= SetOutline.Of(_rules);
 
     /// <summary>Gets whether <see cref="FindPacked"/> unpacks all of every batch.</summary>
     public bool ReadsWholeBatches => _rules.ReadsTexts || _rules.IsTyped;

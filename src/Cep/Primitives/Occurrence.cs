@@ -59,6 +59,9 @@ internal readonly record struct Occurrence
     /// <summary>Gets when it arrived. Eviction follows this time, which no source can choose.</summary>
     public long Arrival => Time + Delay;
 
+    /// <summary>Returns whether it has the time of another event and reached its edge earlier, whichever batch came first.</summary>
+    public bool WinsTieWith(in Occurrence other) => Time == other.Time && Delay < other.Delay;
+
     /// <summary>Gets whether it waits for an answer, in a rule that expects one.</summary>
     public bool IsWaiting => Value == 1;
 

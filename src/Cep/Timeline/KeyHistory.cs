@@ -104,13 +104,13 @@ internal readonly struct KeyHistory(KeyTable table, int key)
     /// <inheritdoc cref="KeyWindow.LearnFrom"/>
     public void LearnFrom(long time) => table.WindowOf(key).LearnFrom(time, Rule);
 
-    /// <summary>Adds an event that waits for an answer, unless the history already has one.</summary>
-    public void Wait(in Occurrence item)
+    /// <summary>Returns whether it has an answer in the window of an event.</summary>
+    public bool HasAnswerTo(in Occurrence item)
     {
         var items = Items;
-        foreach (ref readonly var later in items[items.IndexAfter(item.Time)..items.IndexAfter(item.Time + Rule.WindowNanoseconds)])
-            if (later.IsOfStep(RuleCompiler.AnswerStep)) return;
-        Add(item);
+        foreach (ref readonly var later in items[items.IndexAfter(item.Time - 1)..items.IndexAfter(item.Time + Rule.WindowNanoseconds)])
+            if (later.IsOfStep(RuleCompiler.AnswerStep) && (later.Time > item.Time || item.WinsTieWith(later))) return true;
+        return false;
     }
 
     /// <summary>Adds an answer, and removes the events in whose window it is.</summary>

@@ -66,8 +66,7 @@ public sealed class Replica
         if (parts.Domain.Has(Feature.ErasedCopies) && state.Get<AgreedErasures>() is var erasures)
             Gateways = Kernel.Add(new GatewayErasures(parts.Domain, parts.Links, ReadRedactions, () => erasures.Current));
         Kernel.Add(new CommandProtocol(Kernel, state) { LacksState = () => Order.LacksStart });
-        if (parts.Domain.Has(Feature.QuietEdges))
-            Kernel.Add(new QuietProtocol(Kernel, Order.Core, new(state, () => Order.LacksStart)));
+        if (parts.Domain.Has(Feature.QuietEdges)) Kernel.Add(new QuietProtocol(Kernel, Order.Core));
         if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state));
         if (parts.Domain.Has(Feature.Fleet))
             Fleet = Kernel.Add(

@@ -21,6 +21,9 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
     /// <summary>Gets or sets whether its senders wait until their events are durable: it has asked once.</summary>
     public bool IsAwaited { get; set; }
 
+    /// <summary>Gets or sets whether one of its messages has had a mark, which only a whole batch makes durable.</summary>
+    public bool HasMarks { get; set; }
+
     private Counters.Counter Events { get; } = counters.Of($"massif_listener_events_total{{listener=\"{options.Name}\"}}");
 
     private Counters.Counter Truncated { get; } = counters.Of($"massif_listener_truncated_messages_total{{listener=\"{options.Name}\"}}");

@@ -1,4 +1,5 @@
 using Massif.Get.Framing;
+using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
@@ -8,6 +9,11 @@ namespace Massif.Mis.Edge.Inputs;
 /// <summary>One connection of a sender: its framing, and the values that all its messages have in common.</summary>
 internal sealed class SenderConnection(long number, InputState input, IMessageFraming framing, ReceiveContext context)
 {
+    private const int PatientMessages = 256; // A quarter of an agent's window.
+
+    private (ulong Batch, long Before) _awaited;
+    private long _askedFrames;
+
     public long Number => number;
 
     public InputState Input => input;
@@ -32,6 +38,16 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
 
     /// <summary>Gets or sets the memory that was counted for it, in bytes.</summary>
     public int CountedBytes { get; set; }
+
+    /// <summary>Notes a question. Returns whether it is an agent's, which goes on sending while it waits for the answer.</summary>
+    /// <param name="batch">The number of the next batch.</param>
+    public bool CanWaitFor(ulong batch)
+    {
+        if (framing is not RelpFraming { AgentName: not null } session) return false;
+        if (_awaited.Batch != batch) _awaited = (batch, _askedFrames);
+        _askedFrames = session.Frames;
+        return _askedFrames - _awaited.Before < PatientMessages;
+    }
 }
 
 /// <summary>Reads all messages that the last bytes of a connection have completed.</summary>

@@ -9,12 +9,12 @@ using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Modules;
 
-/// <summary>Follows the notices by which the cores allow holding and request promises (docs/internals/protocols/quiet.md).</summary>
+/// <summary>Follows the notices by which the cores request promises (docs/internals/protocols/quiet.md).</summary>
 internal sealed class QuietModule : EdgeModule
 {
     private readonly EdgeStreams _streams;
     private readonly Counters.Counter _malformed;
-    private QuietFollower? _follower; // Null until the domain has the feature.
+    private QuietFollower? _follower; // Null while the domain has no promises.
     private PromiseTimer _promises = new();
 
     public QuietModule(SourceParts parts, EdgeStreams streams)
@@ -46,11 +46,10 @@ internal sealed class QuietModule : EdgeModule
 
     private void Follow(SourceParts parts)
     {
-        if (!parts.Domain.Has(Feature.QuietEdges)) return;
         var isAlone = parts.Domain.Edges.Count == 1 && parts.Machine is null;
-        _follower = new(parts.Domain.Quorums, isAlone, Send) { HasPromises = PromiseBody.IsUsedIn(parts.Domain) };
+        _follower = PromiseBody.IsUsedIn(parts.Domain) ? new(parts.Domain.Quorums, isAlone, Send) : null;
         _promises = new();
-        _streams.HoldBatches(_follower);
+        _streams.RequestWatermarksFrom(_follower);
     }
 
     private void Send(QuietRequest request) => _streams.Bulk.Source.SendToReplicas(EnvelopeContent.QuietRequest, request.ToBytes());
@@ -59,8 +58,8 @@ internal sealed class QuietModule : EdgeModule
 
     private void OnNotice(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
     {
-        if (QuietNotice.Read(body) is { } notice) _follower?.OnNotice(from, notice, now.Now);
+        if (QuietNotice.Read(body) is { } notice) _follower?.OnNotice(from, notice);
         else _malformed.Add();
-        if (_follower is { HasPromises: true }) _promises.OnRequested(_follower.ConfirmedWatermark(), now.Now);
+        if (_follower is not null) _promises.OnRequested(_follower.ConfirmedWatermark(), now.Now);
     }
 }

@@ -11,19 +11,11 @@ namespace Massif.Mis.Edge;
 /// <summary>The inputs' requests to be told when their messages are in the synced spool, so that they can acknowledge them.</summary>
 internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, SenderConnections connections, PairHost? pair)
 {
-    private readonly Queue<(ulong Bulk, long? Part, ulong Urgent, long Question)> _questions = []; // Answered in this order.
+    private readonly Queue<Question> _questions = [], _patient = []; // Each is answered in its order. The second awaits rounds.
     private readonly List<(PipelineMark Mark, TenantPath Tenant, long Question)> _positions = []; // For the pipeline; one per input.
     private readonly Queue<(long Bundle, TenantPath Tenant, EdgeInput Question)> _deferred = []; // Behind messages at members.
 
-    public bool TryTakeDurable(out long question)
-    {
-        var isDurable = _questions.TryPeek(out var oldest)
-            && (oldest.Bulk <= streams.Bulk.Source.LastDurableBatch || oldest.Part <= streams.Bulk.Parts?.Durable)
-            && oldest.Urgent <= (streams.Urgent?.Source.LastDurableBatch ?? 0)
-            && pair?.Has(oldest.Bulk, oldest.Urgent) != false;
-        question = isDurable ? _questions.Dequeue().Question : 0;
-        return isDurable;
-    }
+    public bool TryTakeDurable(out long question) => TryTake(_questions, out question) || TryTake(_patient, out question);
 
     /// <summary>A question covers the messages before it, so it waits until these have become events.</summary>
     public void AskOrDefer(in EdgeInput question, in ClockReading now)
@@ -51,14 +43,24 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
 
         var isOfSender = question.InputNumber != EdgeInput.NoInput;
         if (isOfSender) ReleaseFor(question, tenant, now);
-        if (tenant.IsOwner) streams.Bulk.OnAwaited();
-        if (tenant.IsOwner && question.IsPrompt) streams.Bulk.ClosePromptly();
-        Answer(new(tenant, question.Count, isOfSender), now.Now);
+        if (connections.Find(question.Connection)?.CanWaitFor(streams.Bulk.LastClosedBatch + 1) == true)
+            Answer(new(tenant, question.Count, IsAwaited: false), now.Now);
+        else if (tenant.IsOwner)
+            AnswerSoon(question, hasMarks: !isOfSender || AskerOf(question)?.HasMarks != false, now.Now);
+        else
+            Answer(new(tenant, question.Count, isOfSender), now.Now);
+    }
+
+    private void AnswerSoon(in EdgeInput question, bool hasMarks, Instant now)
+    {
+        var part = hasMarks ? null : streams.Bulk.AwaitPart(question.IsPrompt, now);
+        if (part is null) streams.Bulk.OnAwaited();
+        if (part is null && question.IsPrompt) streams.Bulk.ClosePromptly();
+        AnswerAfterSync(question.Count, part);
     }
 
     /// <summary>Answers a question about the owner's events.</summary>
-    public void AnswerAfterSync(long question, long? part = null) =>
-        _questions.Enqueue((streams.Bulk.ReserveLastBatch(), part, streams.Urgent?.ReserveLastBatch() ?? 0, question));
+    public void AnswerAfterSync(long question, long? part) => _questions.Enqueue(Reserve(question, part));
 
     public void PassPositions(Instant now)
     {
@@ -78,6 +80,22 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
         while (streams.Urgent?.Served?.TryTakeCovered(out var question) == true) AwaitSync(question);
     }
 
+    private bool TryTake(Queue<Question> questions, out long number)
+    {
+        var isDurable = questions.TryPeek(out var oldest)
+            && (oldest.Bulk <= streams.Bulk.Source.LastDurableBatch || oldest.Part <= streams.Bulk.Parts?.Durable)
+            && oldest.Urgent <= (streams.Urgent?.Source.LastDurableBatch ?? 0)
+            && pair?.Has(oldest.Bulk, oldest.Urgent) != false;
+        number = isDurable ? questions.Dequeue().Number : 0;
+        return isDurable;
+    }
+
+    private Question Reserve(long number, long? part) =>
+        new(streams.Bulk.ReserveLastBatch(), part, streams.Urgent?.ReserveLastBatch() ?? 0, number);
+
+    private InputState? AskerOf(in EdgeInput question) =>
+        question.Connection == 0 ? path.Inputs[question.InputNumber] : connections.InputOf(question.Connection);
+
     private string? TenantOf(in EdgeInput question)
     {
         if (question.Connection != 0) return connections.TenantOf(question.Connection);
@@ -89,7 +107,7 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
     /// </summary>
     private void Answer(in ServedQuestion question, Instant now)
     {
-        if (question.Tenant.IsOwner) AnswerAfterSync(question.Number);
+        if (question.Tenant.IsOwner) _patient.Enqueue(Reserve(question.Number, part: null));
         else if (streams.Bulk.Served?.TryDefer(question, now) != true) AwaitUrgent(question, now);
     }
 
@@ -102,17 +120,19 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
     {
         question.Tenant.HasLostEvents |= question.Tenant.IsCutOff;
         if (question.Tenant.IsCutOff) return; // Its events are dropped, so its senders must keep them.
-        _questions.Enqueue((streams.Bulk.LastClosedBatch, null, streams.Urgent?.LastClosedBatch ?? 0, question.Number));
+        _questions.Enqueue(new(streams.Bulk.LastClosedBatch, null, streams.Urgent?.LastClosedBatch ?? 0, question.Number));
     }
 
     private void ReleaseFor(in EdgeInput question, TenantPath tenant, in ClockReading now)
     {
         // What is acknowledged must not be only in memory. Before an input has asked, the pipeline does not know that a sender waits.
-        var asker = question.Connection == 0 ? path.Inputs[question.InputNumber] : connections.InputOf(question.Connection);
+        var asker = AskerOf(question);
         path.Release(tenant, now, asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All);
         if (asker is null) return;
         // A listener for agents has several tenants, whose pipelines have kept events for which nobody seemed to wait.
         if (!asker.IsAwaited && asker.Options is RelpOptions { IsForEnrolled: true }) path.Release(now, KeptEvents.All);
         asker.IsAwaited = true;
     }
+
+    private readonly record struct Question(ulong Bulk, long? Part, ulong Urgent, long Number);
 }

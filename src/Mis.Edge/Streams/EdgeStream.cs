@@ -10,19 +10,24 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge;
 
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
-internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold hold, IBatchPackers? packers, Counters counters)
+internal sealed class EdgeStream(
+    SourceHost source, BatchTimer timer, BatchPace pace, Action<long> requestWatermark, IBatchPackers? packers, Counters counters)
 {
     private const int PromptBatchesMax = 4, LaggingBatches = 12, PartedBatchesMax = 32;
     private const int LargeBatchBytes = 64 * 1024; // Unpacked; a busy edge reaches it at about 10,000 events/s.
+    private const int PacedEventsMax = 512, PacedBytesMax = 256 * 1024; // Such a batch is worth a round of its own.
 
     private readonly BatchBuilder _batch = new();
     private readonly ClosedBatches _closed = new(source, packers, counters);
     private readonly OpenMarks _marks = new(); // Parts advance none, because they have only published messages.
     private bool _isPrompt, _isPublishing;
+    private bool _hasPublished; // Whether a bundle has come since the open batch began.
     private bool _isNumbered; // Whether a question relies on the number of the open batch.
     private long _closedEvents;
     private ulong _lastLargeBatch;
-    private int _held; // Events of the open batch that the timer takes for sent.
+    private Round? _round; // Null unless the open batch waits for one.
+    private Instant? _partDue; // Null unless a sender waits for a part of that batch.
+    private long _lastTrusted;
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = source;
@@ -37,7 +42,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
     public Instant? NextDeadline => Instant.Earlier(
         Instant.Earlier(Source.NextDeadline, _closed.NextDeadline),
-        Instant.Earlier(timer.Due ?? (_held > 0 ? hold.Until : null), Served?.NextDeadline));
+        Instant.Earlier(Instant.Earlier(_round?.Due ?? timer.Due, PartDue), Served?.NextDeadline));
 
     /// <summary>Gets the open batches of other tenants than the owner; null until one of them has an event.</summary>
     public ServedBatches? Served { get; private set; }
@@ -57,13 +62,21 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Gets whether a large batch is in flight.</summary>
     public bool IsUnderLoad => Source.LastReleasedBatch < _lastLargeBatch;
 
-    /// <summary>Gets the parts of the open batch; null until a bundle is published.</summary>
+    /// <summary>Gets whether all batches are in the spool, but for one that waits for its round and so gets a later time.</summary>
+    public bool IsIdle => (_round is null ? LastBatch : LastClosedBatch) == Source.LastBatch;
+
+    /// <summary>Gets the parts of the open batch; null until a sender or publisher has waited.</summary>
     public BatchParts? Parts { get; private set; }
 
     private bool IsLagging => Source.NextSeq > Source.Released + LaggingBatches;
 
     // Parts are not compressed, and would fill the spool of an edge whose cores are away.
     private bool WritesParts => Parts is not null && Source.TakesParts && Source.NextSeq <= Source.Released + PartedBatchesMax;
+
+    private Instant? PartDue => _round is not null && CanWritePart ? _partDue : null;
+
+    // In the spool, a part belongs to the next batch.
+    private bool CanWritePart => _closed.Count == 0 && !Source.IsSyncingPart;
 
     /// <summary>Publishes what the last run acknowledged from its open batch.</summary>
     public void Recover(in ClockReading now)
@@ -76,7 +89,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Adds the memory limits.</summary>
     public void AddTo(MemoryBound bound)
     {
-        bound.Add("the open batch", BatchBuilder.MemoryBytes + BatchBuilder.BytesMax + BatchPacker.MemoryBytes + BatchHold.MemoryBytes);
+        bound.Add("the open batch", BatchBuilder.MemoryBytes + BatchBuilder.BytesMax + BatchPacker.MemoryBytes);
         bound.Add("parts of the open batch", BatchBuilder.MemoryBytes + (2 * BatchBuilder.BytesMax));
         Source.AddTo(bound);
     }
@@ -88,21 +101,19 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <param name="mark">The mark that is stored with the batch of the event.</param>
     public void Add(EventDraft draft, long trusted, in ClockReading now, in SourceMark mark = default)
     {
+        if (_round?.Due <= now.Now) Close(_lastTrusted, now);
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
-        if (mark.IsSet) _marks.Add(mark);
-        timer.OnEvent(now.Now);
-        hold.OnEvent(draft);
-        if (_isPublishing) Parts!.Add(draft);
+        OnAdded(draft.Parser, mark, trusted, now);
+        if (IsForPart(mark)) Parts!.Add(draft);
     }
 
     /// <summary>Adds an event that is encoded already, in the same way as a draft.</summary>
     public void Add(in EventView view, long trusted, in ClockReading now, in SourceMark mark = default)
     {
+        if (_round?.Due <= now.Now) Close(_lastTrusted, now);
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
-        if (mark.IsSet) _marks.Add(mark);
-        timer.OnEvent(now.Now);
-        hold.OnEvent(view);
-        if (_isPublishing) Parts!.Add(view);
+        OnAdded(view.Parser, mark, trusted, now);
+        if (IsForPart(mark)) Parts!.Add(view);
     }
 
     /// <summary>Stores marks that belong to no event. The next batch repeats them for the cores and the other machine of a pair.</summary>
@@ -115,7 +126,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Adds an event of another tenant than the owner.</summary>
     public void AddServed(ushort tenant, in EventView view, long trusted, in ClockReading now, in SourceMark mark)
     {
-        Served ??= new(timer, hold, PublishServed) { IsUrgent = Source.Incarnation.Stream.Class == StreamClass.Urgent };
+        Served ??= new(timer, pace, requestWatermark, PublishServed);
         Served.Add(tenant, view, mark, trusted, now);
     }
 
@@ -126,21 +137,33 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
         return LastBatch;
     }
 
-    /// <inheritdoc cref="BatchTimer.OnAwaited" />
+    /// <summary>A sender waits until the open batch is durable, so the batch waits neither for a round nor for more events.</summary>
     public void OnAwaited()
     {
         timer.OnAwaited();
-        hold.OnAwaited();
+        _round = null;
     }
 
-    /// <summary>The events until <see cref="OnPublished"/> come from a bundle.</summary>
+    /// <summary>Lets a part make the unmarked events durable as soon as a batch would, so that the batch keeps its round (H2).</summary>
+    /// <param name="isPrompt">Whether the part skips the batch delay.</param>
+    /// <param name="now">The time.</param>
+    /// <returns>The number of the part; null if none will do.</returns>
+    public long? AwaitPart(bool isPrompt, Instant now)
+    {
+        Parts ??= new(Source);
+        if (_round is null || !WritesParts || Parts.Last is not { } part) return null;
+        timer.OnAwaited();
+        if (Parts.Next is not null) _partDue = Instant.Earlier(_partDue, isPrompt ? now : timer.Due);
+        return part;
+    }
+
+    /// <summary>The events until <see cref="OnPublished"/> come from a bundle. Subscribers wait for them, so no round does.</summary>
     public void OnPublishing() => (_isPublishing, Parts) = (true, Parts ?? new(Source));
 
     /// <summary>Like <see cref="OnAwaited"/>, unless a part will do, or the cores lag. Larger batches cost them less per message.</summary>
     public void OnPublished()
     {
-        hold.OnAwaited();
-        _isPublishing = false;
+        (_isPublishing, _hasPublished, _round) = (false, true, null);
         if (!IsLagging && !(WritesParts && Parts!.Next is not null)) timer.OnAwaited();
     }
 
@@ -149,28 +172,23 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     public void ClosePromptly() => _isPrompt = true;
 
     /// <summary>Closes the open batch if it has waited long enough.</summary>
-    /// <remarks>The timer runs as if nothing were held, so an event that a rule may match leaves at the same time either way.</remarks>
     public void CloseIfDue(long trusted, in ClockReading now)
     {
         _closed.PublishReady(now.Now);
         Served?.CloseDue(trusted, IsLagging, now);
+        if (_round is not null && WaitsForRound(trusted, now.Now)) return;
         // Its publishers do not wait for this batch, and it would only queue behind those that the cores are working on.
         if (_isPrompt && WritesParts && Source.NextSeq > Source.Released + 1) timer.Prolong(now.Now);
         var isEarly = _isPrompt && _closed.Count == 0 && Source.LastDurableBatch == Source.LastBatch
             && Source.NextSeq <= Source.Released + PromptBatchesMax && !(timer.IsBusy && WritesParts);
-        if (!isEarly && timer.Due is { } due && due > now.Now)
+        if (!isEarly && _round is null && timer.Due is { } due && due > now.Now)
         {
-            hold.Announce(trusted + (due.Nanoseconds - now.Now.Nanoseconds), now.Now);
-            if (WritesParts && _closed.Count == 0) Parts!.Write(trusted); // In the spool, a part belongs to the next batch.
+            requestWatermark(trusted + (due.Nanoseconds - now.Now.Nanoseconds));
+            if (_hasPublished && WritesParts && CanWritePart) Parts!.Write(trusted);
         }
-        else if (isEarly || (_batch.Count > 0 && !hold.Holds(now.Now)))
+        else if (isEarly || _batch.Count > 0)
         {
             Close(trusted, now);
-        }
-        else if (_batch.Count > _held)
-        {
-            timer.OnClosed(_batch.Count - _held, now.Now);
-            _held = _batch.Count;
         }
     }
 
@@ -180,16 +198,47 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Closes the open batch, if it has an event. It is published at once, or when a worker has compressed it.</summary>
     public void Close(long trusted, in ClockReading now)
     {
-        (_isPrompt, _isNumbered) = (false, false);
-        if (_held == 0 || _batch.Count > _held) timer.OnClosed(_batch.Count - _held, now.Now);
+        var round = _round;
+        (_isPrompt, _isNumbered, _hasPublished, _round, _partDue) = (false, false, false, null, null);
+        timer.OnClosed(_batch.Count, now.Now);
         if (_batch.Count == 0) return;
-        var wasHeld = _held > 0 && hold.IsUnhurried;
-        _held = 0;
-        hold.OnClosed(trusted, now.Now);
-        Publish(_batch, tenant: 0, _marks.Take(), wasHeld, now with { WallNanoseconds = trusted });
+        pace.OnClosed(now.Now);
+
+        // The batches of a round have one time, so they are each other's watermarks.
+        if (round is null) requestWatermark(trusted);
+        else trusted = Math.Max(trusted, Math.Min(round.Value.Time, now.WallNanoseconds));
+        Publish(_batch, tenant: 0, _marks.Take(), wasHeld: round is not null, now with { WallNanoseconds = trusted });
         _closedEvents += _batch.Count;
         _batch.Reset();
         Parts?.OnClosed();
+    }
+
+    private void OnAdded(EventParser parser, in SourceMark mark, long trusted, in ClockReading now)
+    {
+        if (mark.IsSet) _marks.Add(mark);
+        timer.OnEvent(now.Now);
+        if (_batch.Count == 1) _round = pace.RoundFor(now);
+        if (_round is null) return;
+        _lastTrusted = trusted;
+
+        // The cores act on an edge's own events, such as the result of a command.
+        if (parser == EventParser.Internal || _isPublishing || _batch.Count >= PacedEventsMax || _batch.Bytes >= PacedBytesMax)
+            _round = null;
+    }
+
+    // After a crash, a marked event is read again, because its mark is stored only with the batch.
+    private bool IsForPart(in SourceMark mark) => _isPublishing || (_round is not null && Parts is not null && !mark.IsSet);
+
+    private bool WaitsForRound(long trusted, Instant now)
+    {
+        _lastTrusted = trusted;
+        if (_partDue is not null && !WritesParts) _round = null;
+        if (!(now < _round?.Due)) return false;
+        if (!(PartDue <= now)) return true;
+        Parts!.Write(trusted);
+        timer.OnClosed(events: 0, now);
+        _partDue = null;
+        return true;
     }
 
     private void PublishServed(BatchBuilder batch, ushort tenant, SourceMark[] marks, long trusted, in ClockReading now)

@@ -17,7 +17,8 @@ internal sealed class EdgeStreams
 
     private readonly EdgeOptions _options;
     private readonly BulkPause _pause = new();
-    private readonly BatchHold _bulkHold, _urgentHold = new(periodMilliseconds: 0);
+    private readonly BatchPace _pace;
+    private QuietFollower? _cores;
     private SourceParts _parts;
     private ReadOnlyMemory<byte>[] _urgentChannels = [];
     private (ReadOnlyMemory<byte> Name, StreamClass Class)[] _channels = [];
@@ -27,9 +28,9 @@ internal sealed class EdgeStreams
     public EdgeStreams(EdgeOptions options, SourceParts parts, IBatchPackers? packers, in ClockReading now)
     {
         (_options, _parts) = (options, parts = parts with { EmptyPayload = Empty });
-        _bulkHold = new(options.QuietBatchDelayMilliseconds);
+        _pace = new(options.QuietBatchDelayMilliseconds) { Edges = PacedEdgesOf(parts.Domain) };
         var timer = new BatchTimer(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds);
-        Bulk = new(new(parts, now), timer, _bulkHold, packers, parts.Counters);
+        Bulk = new(new(parts, now), timer, _pace, RequestWatermark, packers, parts.Counters);
         Bulk.Recover(now);
         All = [Bulk];
         OpenUrgent(parts, now);
@@ -51,7 +52,7 @@ internal sealed class EdgeStreams
     public Instant? PausedUntil => _pause.Until;
 
     /// <summary>Gets whether a promise can account for all events: it names the closed bulk batches, but no others (H7).</summary>
-    public bool AreIdle => Bulk.LastBatch == Bulk.Source.LastBatch && Urgent?.OldestPending is null && Bulk.Source.OwnsIncarnation;
+    public bool AreIdle => Bulk.IsIdle && Urgent?.OldestPending is null && Bulk.Source.OwnsIncarnation;
 
     /// <summary>Gets the trusted time of the oldest event in the open batches of served tenants; null if there is none.</summary>
     public long? OldestServedTime => All.Min(stream => stream.Served?.OldestTime);
@@ -59,12 +60,8 @@ internal sealed class EdgeStreams
     /// <summary>Gets when a stream has something to do.</summary>
     public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(Bulk.NextDeadline, Urgent?.NextDeadline), PausedUntil);
 
-    /// <summary>Lets all streams hold small batches, as far as the cores allow it.</summary>
-    public void HoldBatches(QuietFollower cores)
-    {
-        _bulkHold.Cores = cores;
-        _urgentHold.Cores = cores;
-    }
+    /// <summary>Sets who takes the streams' requests for watermarks; null if the domain has no promises.</summary>
+    public void RequestWatermarksFrom(QuietFollower? cores) => _cores = cores;
 
     /// <summary>Pauses or resumes the bulk stream.</summary>
     public void UpdatePause(in ClockReading now)
@@ -105,6 +102,7 @@ internal sealed class EdgeStreams
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
         _parts = parts = parts with { EmptyPayload = Empty };
+        _pace.Edges = PacedEdgesOf(parts.Domain);
         Bulk.PublishClosed();
         Bulk.Source.ChangeDomain(parts, now);
         Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value, Beside = Bulk.Source }, now);
@@ -128,9 +126,14 @@ internal sealed class EdgeStreams
     {
         var timer = new BatchTimer(_options.BatchDelayMilliseconds, busyDelayMilliseconds: 0);
         var source = new SourceHost(_parts with { Channel = channel, Beside = Bulk.Source }, now);
-        All = [Bulk, new(source, timer, _urgentHold, packers: null, _parts.Counters)]; // They must not queue behind bulk batches.
+        // Its batches wait neither for a round nor for the packers of bulk batches.
+        All = [Bulk, new(source, timer, new(periodMilliseconds: 0), RequestWatermark, packers: null, _parts.Counters)];
         Urgent!.Source.OnLinkChange(now); // The links may be up already.
     }
+
+    private void RequestWatermark(long time) => _cores?.RequestWatermark(time);
+
+    private static int PacedEdgesOf(DomainDescription domain) => domain.Has(Feature.PacedRounds) ? domain.Edges.Count : 0;
 
     private static byte? UrgentChannelOf(DomainDescription domain)
     {

@@ -361,7 +361,7 @@ internal sealed class EventPath
         if (!tenant.IsOwner) Tenants.Touch(tenant);
         if (tenant.Pipeline is null && commanded is null)
         {
-            Placer.AddBulk(tenant, view, receipt.Mark, batchTime, now);
+            Placer.AddBulk(tenant, view, input, receipt.Mark, batchTime, now);
         }
         else
         {

@@ -18,8 +18,9 @@ internal sealed class EventPlacer(EdgeStreams streams, TenantPauses pauses, Repe
     public bool Overflowed { get; set; }
 
     /// <summary>Adds an event of the default channel that has passed no step.</summary>
-    public void AddBulk(TenantPath tenant, in EventView view, in SourceMark mark, long batchTime, in ClockReading now)
+    public void AddBulk(TenantPath tenant, in EventView view, InputState input, in SourceMark mark, long batchTime, in ClockReading now)
     {
+        input.HasMarks |= mark.IsSet;
         if (tenant.IsOwner) streams.Bulk.Add(view, batchTime, now, mark);
         else if (pauses.Charge(tenant, now.Now)) streams.Bulk.AddServed(tenant.Number, view, batchTime, now, mark);
     }
@@ -27,6 +28,7 @@ internal sealed class EventPlacer(EdgeStreams streams, TenantPauses pauses, Repe
     /// <summary>Adds the event of a message to the stream of its channel, unless that stream has it already.</summary>
     public void AddOfMessage(TenantPath tenant, EventDraft draft, InputState input, in SourceMark mark, long batchTime, in ClockReading now)
     {
+        input.HasMarks |= mark.IsSet;
         if (!mark.IsSet) Add(tenant, draft, batchTime, now);
         else if (streams.Of(draft.Channel).Source.Marks.Covers(mark)) input.Repeats.Add();
         else Add(tenant, draft, batchTime, now, repeats.MayStore(mark, tenant.Pipeline) ? mark : default);

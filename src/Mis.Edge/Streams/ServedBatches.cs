@@ -1,7 +1,6 @@
 using Massif.Events;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Tenants;
-using Massif.Query;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage.Marks;
@@ -17,13 +16,14 @@ internal readonly record struct ServedQuestion(TenantPath Tenant, long Number, b
 /// <summary>The open batches of the tenants that one stream of a shared edge serves, besides its owner.</summary>
 /// <remarks>
 /// Each batch costs every node a fixed amount, so all tenants share a budget for those that are not full, and the oldest goes
-/// first. With many busy tenants a batch therefore waits, and grows. A quiet tenant's batch overtakes them if a rule or a sender
-/// waits for it.
+/// first. With many busy tenants a batch therefore waits, and grows. A quiet tenant's batch overtakes them. Unless a sender
+/// waits for it, no batch leaves before its round.
 /// </remarks>
 /// <param name="timer">The delays of the stream.</param>
-/// <param name="hold">Knows the cores' outline of the rules.</param>
+/// <param name="pace">The rounds of the stream.</param>
+/// <param name="requestWatermark">Asks the other edges for promises up to a time.</param>
 /// <param name="publish">Takes a closed batch, which it must copy.</param>
-internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatches.Publisher publish)
+internal sealed class ServedBatches(BatchTimer timer, BatchPace pace, Action<long> requestWatermark, ServedBatches.Publisher publish)
 {
     /// <summary>The budget: as many batches as an edge without tenants closes at the default delay.</summary>
     public const int BatchesPerSecond = 200;
@@ -41,6 +41,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private readonly Dictionary<ushort, OpenBatch> _byTenant = [];
     private readonly LinkedList<OpenBatch> _open = []; // Oldest first.
     private readonly LinkedList<OpenBatch> _prompt = []; // Those of them that overtake.
+    private readonly LinkedList<OpenBatch> _paced = []; // Those that will overtake from their round on.
     private readonly Queue<ServedQuestion> _covered = [];
     private readonly Stack<byte[]> _freePages = [];
     private readonly RateQuota _budget = new(BatchesPerSecond, BurstMilliseconds);
@@ -56,9 +57,6 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     /// <summary>Takes a closed batch.</summary>
     public delegate void Publisher(BatchBuilder batch, ushort tenant, SourceMark[] marks, long trusted, in ClockReading now);
 
-    /// <summary>Gets whether its events are urgent, and so are prompt whatever the rules are.</summary>
-    public bool IsUrgent { get; init; }
-
     /// <summary>Gets how many events were added since the start.</summary>
     public long Events { get; private set; }
 
@@ -66,7 +64,9 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     public long? OldestTime => _open.First?.Value.FirstTime;
 
     /// <summary>Gets when <see cref="CloseDue"/> has something to do.</summary>
-    public Instant? NextDeadline =>
+    public Instant? NextDeadline => Instant.Earlier(CloseDeadline, _paced.First?.Value.Round?.Due);
+
+    private Instant? CloseDeadline =>
         Instant.Earlier(OldestDue, PromptDue) is not { } due ? null : due > _budget.PaidUntil ? due : _budget.PaidUntil;
 
     private Instant? PromptDue => _prompt.First?.Value.PromptSince.PlusMilliseconds(timer.DelayMilliseconds);
@@ -77,6 +77,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         {
             if (_open.First?.Value is not { } oldest) return null;
             var due = oldest.Since.PlusMilliseconds(Math.Max(timer.DelayMilliseconds, oldest.IsAwaited ? 0 : timer.BusyDelayMilliseconds));
+            if (_awaited == 0 && oldest.Round is { } round) due = round.Due;
             return _awaited == 0 && _pausedUntil > due ? _pausedUntil : due;
         }
     }
@@ -85,13 +86,13 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     public void Add(ushort tenant, in EventView view, in SourceMark mark, long trusted, in ClockReading now)
     {
         var batch = _last = _last?.Tenant == tenant ? _last : BatchOf(tenant);
-        if (batch.Events.Count == 0) Open(batch, view.TimeObserved, now.Now);
+        if (batch.Events.Count == 0) Open(batch, view.TimeObserved, now);
         _openBytes -= batch.MemoryBytes;
         batch.Events.Add(view);
         if (mark.IsSet) (batch.Marks ??= []).Enqueue((batch.Events.Count, mark));
         _openBytes += batch.MemoryBytes;
         Events++;
-        if (batch.IsQuiet && batch.AsPrompt.List is null && MayBeNeeded(view)) Hurry(batch, now.Now);
+        if (view.Parser == EventParser.Internal) Hurry(batch, now.Now); // The cores act on an edge's own events.
         if (batch.IsFull) Close(batch, trusted, now);
         while (_openBytes > MaxOpenBytes) Close(_open.First!.Value, trusted, now);
     }
@@ -103,7 +104,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         batch.Questions.Add(question);
         if (question.IsAwaited && !batch.IsAwaited) _awaited++;
         batch.IsAwaited |= question.IsAwaited;
-        if (question.IsAwaited && batch.IsQuiet && batch.AsPrompt.List is null) Hurry(batch, now);
+        if (question.IsAwaited) Hurry(batch, now);
         return true;
     }
 
@@ -114,7 +115,8 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     public void CloseDue(long trusted, bool coresLag, in ClockReading now)
     {
         _coresLag = coresLag;
-        while (NextDeadline <= now.Now)
+        while (_paced.First?.Value is { } first && first.Round?.Due <= now.Now) Hurry(first, first.Since);
+        while (CloseDeadline <= now.Now)
         {
             // While both kinds wait, they alternate, so that neither can starve the other.
             _wasPrompt = PromptDue <= now.Now && !(_wasPrompt && OldestDue <= now.Now);
@@ -122,11 +124,6 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
             _budget.Spend(1, now.Now);
             if (coresLag && !_wasPrompt) _pausedUntil = now.Now.PlusMilliseconds(LaggingMilliseconds);
         }
-
-        var isQueueing = OldestDue <= now.Now || _pausedUntil > now.Now;
-        if (IsUrgent || !isQueueing) return;
-        hold.Cores?.Update(now.Now);
-        hold.Cores?.RequestToHold(now.Now); // The response has the outline, which matters only while batches queue.
     }
 
     /// <summary>Closes all batches.</summary>
@@ -141,28 +138,27 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         return batch;
     }
 
-    private void Open(OpenBatch batch, long firstTime, Instant now)
+    private void Open(OpenBatch batch, long firstTime, in ClockReading now)
     {
-        (batch.Since, batch.FirstTime, batch.IsAwaited) = (now, firstTime, false);
-        batch.IsQuiet = !(now < batch.LastLarge?.PlusMilliseconds(_coresLag ? LaggingBusyMilliseconds : BusyMilliseconds));
+        (batch.Since, batch.FirstTime, batch.IsAwaited, batch.Round) = (now.Now, firstTime, false, pace.RoundFor(now));
+        batch.IsQuiet = !(now.Now < batch.LastLarge?.PlusMilliseconds(_coresLag ? LaggingBusyMilliseconds : BusyMilliseconds));
         _open.AddLast(batch.AsOpen);
+        if (batch.Round is null) Hurry(batch, now.Now);
+        else if (batch.IsQuiet) _paced.AddLast(batch.AsPrompt);
     }
 
-    // The cores act on an edge's own events without any rule.
-    private bool MayBeNeeded(in EventView view) =>
-        IsUrgent || view.Parser == EventParser.Internal || hold.Cores?.Outline is not { } outline
-            || RuleOutline.MayMatch(outline, view);
-
-    private void Hurry(OpenBatch batch, Instant now)
+    private void Hurry(OpenBatch batch, Instant since)
     {
-        batch.PromptSince = now;
+        if (!batch.IsQuiet || batch.AsPrompt.List == _prompt) return;
+        batch.AsPrompt.List?.Remove(batch.AsPrompt);
+        batch.PromptSince = since;
         _prompt.AddLast(batch.AsPrompt);
     }
 
     private void Close(OpenBatch batch, long trusted, in ClockReading now)
     {
-        var isExcluded = batch.IsQuiet && batch.AsPrompt.List is null;
-        if (!isExcluded) hold.Cores?.RequestWatermark(trusted);
+        pace.OnClosed(now.Now);
+        if (!(batch.Round?.Due <= now.Now)) requestWatermark(trusted);
         batch.AsPrompt.List?.Remove(batch.AsPrompt);
         _open.Remove(batch.AsOpen);
         if (batch.IsAwaited) _awaited--;
@@ -210,6 +206,8 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         public bool IsFull => Events.Count == BatchBuilder.EventsMax || Events.BatchBytes >= FullBytes;
 
         public Instant Since { get; set; }
+
+        public Round? Round { get; set; }
 
         public Instant PromptSince { get; set; }
 

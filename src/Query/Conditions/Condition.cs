@@ -48,9 +48,6 @@ internal abstract class Condition
     /// <summary>Returns a condition that reads only the header, and is true whenever this one is.</summary>
     public virtual Condition OfHeader() => ReadsOnlyHeader ? this : AllOf.Always;
 
-    /// <summary>Returns a <see cref="RuleOutline"/> that is true whenever this condition is.</summary>
-    public virtual byte[] Outline() => RuleOutline.Everything;
-
     /// <summary>Returns what is left to test if <see cref="OfHeader"/> is true; null if nothing is.</summary>
     public virtual Condition? BeyondHeader() => ReadsOnlyHeader ? null : this;
 
@@ -85,8 +82,6 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
         ImmutableArray<Condition> rest = [.. parts.Select(part => part.BeyondHeader()).OfType<Condition>()];
         return rest switch { [] => null, [var only] => only, _ => new AllOf(rest) };
     }
-
-    public override byte[] Outline() => RuleOutline.All(parts.Select(part => part.Outline()));
 
     public override ColumnFilter OnColumns() => ColumnFilter.All([.. parts.Select(part => part.OnColumns())]);
 
@@ -128,8 +123,6 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
     public override Needles? Needles => Needles.Any([.. parts.Select(part => part.Needles)]);
 
     public override Condition OfHeader() => HeaderTests.Any(parts);
-
-    public override byte[] Outline() => RuleOutline.Any(parts.Select(part => part.Outline()));
 
     public override ColumnFilter OnColumns() => ColumnFilter.Any([.. parts.Select(part => part.OnColumns())]);
 
@@ -181,8 +174,6 @@ internal sealed class Exists(EventField field) : Condition
     // The header says which fields an event has.
     public override bool ReadsOnlyHeader => true;
 
-    public override byte[] Outline() => RuleOutline.Exists(field);
-
     public override ColumnFilter OnColumns() =>
         field == EventField.Late ? ColumnFilter.Of(FieldSet.Of(field), Holds) : ColumnFilter.OfHeader(Holds);
 
@@ -194,8 +185,6 @@ internal sealed class HasFlag(EventFlags flag) : Condition
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.HasFlag(flag);
 
     public override bool ReadsOnlyHeader => true;
-
-    public override byte[] Outline() => RuleOutline.Flag(flag);
 
     public override ColumnFilter OnColumns() => ColumnFilter.OfHeader(Holds);
 
@@ -214,8 +203,6 @@ internal sealed class WordIn(EventField field, ulong numbers) : Condition
     }
 
     public override bool ReadsOnlyHeader => true;
-
-    public override byte[] Outline() => RuleOutline.Word(field, numbers);
 
     public override ColumnFilter OnColumns() => ColumnFilter.OfHeader(Holds);
 
@@ -239,8 +226,6 @@ internal sealed class TextEquals(EventField field, ImmutableArray<byte[]> values
     public override Needles? Needles => Needles.Of(new(@field, ""), values);
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : HeaderTests.Exists(field);
-
-    public override byte[] Outline() => RuleOutline.Text(new(field, ""), values);
 
     public override ColumnFilter OnColumns() => ReadsOnlyHeader ? ColumnFilter.OfHeader(Holds)
         : ColumnFilter.Of(FieldSet.Of(field), Holds).Containing(values, ignoresCase: false, isSufficient: false).EqualTo(values);
@@ -270,8 +255,6 @@ internal sealed class TextStartsWith(EventField field, byte[] value) : Condition
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : HeaderTests.Exists(field);
 
-    public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
-
     public override ColumnFilter OnColumns() =>
         ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: false);
 
@@ -293,8 +276,6 @@ internal sealed class TextContains(EventField field, byte[] value) : Condition
     public override Needles? Needles => Needles.Of(new(@field, ""), [value]);
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : HeaderTests.Exists(field);
-
-    public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
 
     public override ColumnFilter OnColumns() =>
         ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: true);
@@ -327,8 +308,6 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
     public override Needles? Needles => Needles.Of(@field, test.Needles);
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : HeaderTests.Exists(field.Field);
-
-    public override byte[] Outline() => RuleOutline.Text(field, test.Needles);
 
     public override ColumnFilter OnColumns() => (ColumnFilter.Of(field.Reads, Holds), field) switch
     {
@@ -364,8 +343,6 @@ internal sealed class SameText(ConditionField field, ConditionField other) : Con
 
     public override bool ReadsTexts => true;
 
-    public override byte[] Outline() => RuleOutline.Text(field, []);
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Union(field.Reads, other.Reads), Holds);
 
     public override bool Holds(in EventView view)
@@ -390,8 +367,6 @@ internal sealed class HasLabel(string label) : Condition
 
     public override Condition OfHeader() => HeaderTests.Exists(EventField.Attributes);
 
-    public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds).IfPresent();
 
     public override bool Holds(in EventView view) => view.Attributes.Find(_label);
@@ -410,8 +385,6 @@ internal sealed class LabelInRange(string label, long least, long most) : Condit
 
     public override Condition OfHeader() => HeaderTests.Exists(EventField.Attributes);
 
-    public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds);
 
     public override bool Holds(in EventView view) =>
@@ -426,8 +399,6 @@ internal sealed class AddressInNetwork(EventField field, ImmutableArray<(IpAddre
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
 
     public override Condition OfHeader() => HeaderTests.Exists(field);
-
-    public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(networks);
 
@@ -448,8 +419,6 @@ internal sealed class AddressEquals(EventField field, ImmutableArray<IpAddress> 
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.AddressIn(field, values);
 
     public override Condition OfHeader() => HeaderTests.Exists(field);
-
-    public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(values.Select(one => (one, one)));
 
@@ -473,8 +442,6 @@ internal sealed class NumberEquals(EventField field, ImmutableArray<long> values
 
     public override Condition OfHeader() => HeaderTests.Exists(field);
 
-    public override byte[] Outline() => RuleOutline.Any(values.Select(value => RuleOutline.Range(field, value, value)));
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InRanges([.. values.Select(one => (one, one))]);
 
     public override long Steps(int eventBytes) => FieldSteps + (values.Length / 8);
@@ -489,8 +456,6 @@ internal sealed class NumberInRange(EventField field, long least, long most) : C
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.NumberBetween(field, least, most);
 
     public override Condition OfHeader() => HeaderTests.Exists(field);
-
-    public override byte[] Outline() => RuleOutline.Range(field, least, most);
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InRanges((least, most));
 

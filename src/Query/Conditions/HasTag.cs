@@ -22,8 +22,6 @@ internal sealed class HasTag(EventWord word) : Condition
 
     public override IEnumerable<string> Tags => [word.Text];
 
-    public override byte[] Outline() => RuleOutline.Tagged;
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.None, Holds);
 
     public override bool Holds(in EventView view) => view.HasTags && EventTags.Contains(view.Tags, word.Utf8);

@@ -25,8 +25,6 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
 
     public override Condition OfHeader() => new CanBeListed(field.Field == EventField.UrlPath ? EventField.UrlDomain : field.Field, source);
 
-    public override byte[] Outline() => source.Lists.IsEmpty ? RuleOutline.Any([]) : RuleOutline.Text(field, []);
-
     public override ColumnFilter OnColumns() => ColumnFilter.Of(
         FieldSet.Union(field.Reads, FutureTime.WindowFields, field.Field == EventField.UrlPath ? UrlParts : FieldSet.None), Holds);
 

@@ -268,8 +268,6 @@ internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Co
 
     public override Condition OfHeader() => HeaderTests.Exists(EventField.Attributes);
 
-    public override byte[] Outline() => RuleOutline.Text(field, []);
-
     public override ColumnFilter OnColumns()
     {
         var filter = ColumnFilter.Of(new([], [_label]), Holds);

@@ -15,8 +15,6 @@ internal sealed class HasLabelOrMembers(string label) : Condition
 
     public override Condition OfHeader() => HeaderTests.Exists(EventField.Attributes);
 
-    public override byte[] Outline() => RuleOutline.Exists(EventField.Attributes);
-
     public override ColumnFilter OnColumns() => ColumnFilter.OfLabelNames(IsNamed);
 
     public override bool Holds(in EventView view)

@@ -10,20 +10,20 @@ namespace Massif.Reb.Protocol;
 /// <param name="replicas">The number of replicas.</param>
 public sealed class JournalMarks(ReplicaId self, int replicas)
 {
-    /// <summary>The shortest time between two marks, in milliseconds.</summary>
+    /// <summary>The shortest time between two marks, and the longest that a record waits for one, in milliseconds.</summary>
     public const int IntervalMs = 100;
 
     private readonly ulong[] _counters = new ulong[replicas];
     private ReplicaSet _responded; // Since their counter last advanced.
     private ReplicaSet _outdated; // Their counter is older than the last record.
-    private bool _hasNewRecords;
+    private Instant? _due; // Null unless the journal has grown since the last mark.
     private Instant _earliest;
 
     /// <summary>Gets the counters of the current mark, by replica index.</summary>
     public ReadOnlySpan<ulong> Counters => _counters;
 
     /// <summary>Gets when <see cref="TryAdvance"/> is due; null while the journal is idle.</summary>
-    public Instant? NextDeadline => _hasNewRecords || (_responded.Bits & _outdated.Bits) != 0 ? _earliest : null;
+    public Instant? NextDeadline => _due ?? ((_responded.Bits & _outdated.Bits) != 0 ? _earliest : null);
 
     /// <summary>Restores a mark from the journal.</summary>
     public void Restore(ReadOnlySpan<ulong> mark)
@@ -32,16 +32,18 @@ public sealed class JournalMarks(ReplicaId self, int replicas)
     }
 
     /// <summary>Notes that the journal has grown by something other than marks.</summary>
-    public void OnRecords()
+    public void OnRecords(Instant now)
     {
-        _hasNewRecords = true;
+        _due ??= now.PlusMilliseconds(IntervalMs);
         _outdated = ReplicaSet.FirstOf(replicas).Without(self);
     }
 
     /// <summary>Returns whether a mark is due. The host then logs <see cref="Counters"/>, and sends them to all peers.</summary>
-    public bool TryAdvance(Instant now)
+    /// <param name="now">The time.</param>
+    /// <param name="endsRound">Whether the journal is about to sync the last record of a round, with which a mark costs no sync.</param>
+    public bool TryAdvance(Instant now, bool endsRound)
     {
-        if (NextDeadline is not { } due || now < due) return false;
+        if (NextDeadline is not { } due || now < (endsRound ? _earliest : due)) return false;
         foreach (var peer in _outdated)
         {
             if (!_responded.Contains(peer)) continue;
@@ -50,7 +52,7 @@ public sealed class JournalMarks(ReplicaId self, int replicas)
             _outdated = _outdated.Without(peer);
         }
 
-        _hasNewRecords = false;
+        _due = null;
         _earliest = now.PlusMilliseconds(IntervalMs);
         return true;
     }

@@ -79,8 +79,13 @@ public interface IProtocol
     {
     }
 
-    /// <summary>The turn ends. This is the last chance in the turn to write records and to send messages.</summary>
+    /// <summary>The turn ends. The protocol can still write records and send messages.</summary>
     void EndTurn(in ClockReading now)
+    {
+    }
+
+    /// <summary>Follows <see cref="EndTurn"/> if the turn has decided a cut. Records that are soon due can share its sync.</summary>
+    void EndRound(in ClockReading now)
     {
     }
 

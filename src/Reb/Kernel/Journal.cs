@@ -96,6 +96,9 @@ public sealed class Journal
     /// <summary>Gets the size of the oldest file in bytes.</summary>
     internal long OldestFileBytes => TotalBytes - _log.BytesFrom(new(OldestFile + 1, 0));
 
+    /// <summary>Gets or sets whether this turn has logged a decided cut, after which no sync may come for a while.</summary>
+    internal bool EndsRound { get; set; }
+
     /// <summary>Gets whether a state may refer to the records of an earlier one.</summary>
     internal bool SharesState { get; init; }
 
@@ -283,6 +286,7 @@ public sealed class Journal
     internal long EndTurn()
     {
         CheckSuspect();
+        EndsRound = false;
         if (_turnBytes > 0)
         {
             _disk.Sync(++_ticket);

@@ -133,6 +133,8 @@ public sealed class ReplicaKernel : IKernel
     {
         _receipts?.Flush();
         foreach (var protocol in _protocols) protocol.EndTurn(now);
+        // In reverse, so that the journal mark of the first protocol covers the records of all others.
+        for (var i = _protocols.Count - 1; i >= 0 && Journal.EndsRound; i--) _protocols[i].EndRound(now);
         Journal.RollIfDue(_protocols, Applications);
         Journal.KeepToLimit(_protocols);
         _outbox.EndTurn(Journal.EndTurn());

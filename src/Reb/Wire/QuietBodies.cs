@@ -3,9 +3,9 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Wire;
 
-/// <summary>From an edge to the replicas: it wants to hold events, or needs the others to stop holding theirs.</summary>
-/// <param name="WantsToHold">Whether it asks for notices to all edges.</param>
-/// <param name="Known">The digest of the outline that it has.</param>
+/// <summary>From an edge to the replicas: it needs the promises of the other edges.</summary>
+/// <param name="WantsToHold">Set only by release 0.4.0, and ignored.</param>
+/// <param name="Known">Set only by release 0.4.0, and ignored.</param>
 /// <param name="Watermark">The watermark for which its open batch will wait, in nanoseconds since 1970 UTC; 0 for none.</param>
 public readonly record struct QuietRequest(bool WantsToHold, Digest Known, long Watermark)
 {
@@ -35,15 +35,12 @@ public readonly record struct QuietRequest(bool WantsToHold, Digest Known, long 
     }
 }
 
-/// <summary>From a replica to an edge, while any edge wants to hold events or requests promises.</summary>
-/// <param name="Digest">The digest of the outline of the active rules.</param>
+/// <summary>From a replica to all edges, when one of them requests promises.</summary>
+/// <param name="Digest">The digest of <paramref name="Outline"/>. Zeros keep an edge of release 0.4.0 from holding batches.</param>
 /// <param name="Watermark">The highest watermark that an edge has requested.</param>
-/// <param name="Outline">The outline if the edge lacks it, otherwise empty.</param>
+/// <param name="Outline">Set only by release 0.4.0, and ignored.</param>
 public readonly record struct QuietNotice(Digest Digest, long Watermark, ReadOnlyMemory<byte> Outline = default)
 {
-    /// <summary>How long a notice counts.</summary>
-    public const int LifetimeMilliseconds = 3_000;
-
     /// <summary>Reads the body of an envelope; null if it is malformed.</summary>
     public static QuietNotice? Read(ReadOnlySpan<byte> body)
     {

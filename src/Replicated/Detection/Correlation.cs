@@ -41,7 +41,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly AlarmTargets _targets;
     private readonly MatcherPool? _matchers; // Null in the default tenant.
     private readonly WorkLog? _work; // Likewise.
-    private (MatchSetup? Of, ReadOnlyMemory<byte> Bytes) _outline;
     private readonly RuleCostAlarms _costAlarms;
     private readonly CounterShare _delivered;
     private readonly CounterShare _correlated;
@@ -107,16 +106,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     /// <summary>Gets the disabled rules.</summary>
     public RuleSwitches Switches { get; }
-
-    /// <inheritdoc cref="EventMatcher.Outline" />
-    public ReadOnlyMemory<byte> Outline
-    {
-        get
-        {
-            if (!ReferenceEquals(_outline.Of, Prepared.Setup)) _outline = (Prepared.Setup, Prepared.Matcher.Outline);
-            return _outline.Bytes;
-        }
-    }
 
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _engine.ChangedAlarms;

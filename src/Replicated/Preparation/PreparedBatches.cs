@@ -68,7 +68,6 @@ internal sealed class PreparedBatches(int featureLevel, TenantScratch? shared = 
     public void Use(MatchSetup setup, EventMatcher? matcher = null)
     {
         _setup = setup;
-        shared?.SetupChanges += 1;
         _preparer.Use(setup, matcher);
         Workers?.Use(setup);
     }

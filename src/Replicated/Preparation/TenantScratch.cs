@@ -23,9 +23,6 @@ internal sealed class TenantScratch(DomainDescription domain, Func<IBatchWorkers
 
     /// <summary>Gets what the tenants' batches have cost.</summary>
     public WorkLog Work { get; } = new();
-
-    /// <summary>Gets or sets how often the rules or lists of a tenant have changed.</summary>
-    public long SetupChanges { get; set; }
 }
 
 /// <summary>How much memory the host uses for the matches and the events of waiting batches.</summary>

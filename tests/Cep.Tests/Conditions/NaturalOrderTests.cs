@@ -191,7 +191,6 @@ public sealed class NaturalOrderTests
 
         var rules = RuleSet.Of(TestBatches.Rule(1) with { Where = where });
         Assert.Equal(holds, Run(new(rules), payload).Count == 1);
-        Assert.True(!holds || RuleOutline.MayMatch(new EventMatcher(rules, []).Outline.Span, batch[0]));
         return holds;
     }
 

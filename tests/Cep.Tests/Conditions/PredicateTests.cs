@@ -77,7 +77,6 @@ public sealed class PredicateTests
         Assert.Equal(expected, condition.Holds(batch[0]));
         Assert.True(condition.OfHeader().Holds(batch[0]) || !expected, "the header excludes an event that the condition matches");
         Assert.Equal(expected, condition.OfHeader().Holds(batch[0]) && condition.BeyondHeader()?.Holds(batch[0]) != false);
-        Assert.True(RuleOutline.MayMatch(condition.Outline(), batch[0]) || !expected, "the outline excludes a matching event");
     }
 
     [Theory]

@@ -66,7 +66,6 @@ public sealed class TypedFieldTests
             Assert.True(BatchReader.TryOpen(payload, out var batch, out _));
             Assert.Equal(value == match, filter.With([list]).Holds(batch[0]));
             Assert.Equal(value == match, Run(new(rules), payload).Count == 1);
-            Assert.True(value != match || RuleOutline.MayMatch(new EventMatcher(rules, []).Outline.Span, batch[0]));
         }
     }
 

@@ -36,7 +36,6 @@ internal static class SampleEvents
         var rule = TestBatches.Rule(1) with { Where = typed, Key = ["host.name"] };
         Assert.True(RuleSet.TryCreate([rule], out var rules, out var errors, dialect: dialect), string.Join("; ", errors));
         Assert.Equal(isFound ? 1 : 0, AlarmsOf(rules, payload).Count);
-        Assert.True(!isFound || RuleOutline.MayMatch(new EventMatcher(rules, []).Outline.Span, batch[0]));
         return isFound;
     }
 

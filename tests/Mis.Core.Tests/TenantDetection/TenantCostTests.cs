@@ -156,30 +156,4 @@ public sealed class TenantCostTests
         rig.Send(SharedEdge, [], tenant: 2);
         Assert.Equal([1, 1, 0], rig.State.AllTenants.Select(tenant => tenant.Correlation.Store.Alarms));
     }
-
-    [Fact]
-    public void An_edge_gets_the_outline_of_its_owner_and_a_shared_one_none_that_hides_a_match()
-    {
-        var rig = new DetectionRig(Word("intruder"));
-        var outlines = new EdgeOutlines(rig.State, () => false);
-        var first = Of(OfProvider);
-        Assert.Equal(first, Of(SharedEdge));
-
-        Assert.Null(rig.Decide("default", DecisionKind.Rules, Word("secret")));
-        Assert.NotEqual(first, Of(OfProvider));
-        Assert.Equal(first, Of(OfAcme));
-        Assert.Empty(Of(SharedEdge));
-
-        Assert.Null(rig.Decide("acme", DecisionKind.Rules, File(Rule("own"))));
-        Assert.NotEqual(first, Of(OfAcme));
-        Assert.Equal(first, Of(OfBeta));
-
-        static string Word(string word) => File($"  - {{id: a, version: 1, title: T, where: message contains {word}, key: [host.name]}}\n");
-
-        byte[] Of(ushort edge)
-        {
-            Assert.True(outlines.TryUpdate());
-            return outlines.Of(rig.Domain.Nodes[edge], isRequested: true).Bytes.ToArray();
-        }
-    }
 }

@@ -163,10 +163,10 @@ internal sealed class SharedEdge : IDisposable
     }
 
     /// <summary>Returns the batches in the spool.</summary>
-    public List<(BatchHeader Header, List<string> Messages)> Batches()
+    public List<(BatchHeader Header, List<string> Messages)> Batches(ulong first = 1)
     {
         var batches = new List<(BatchHeader, List<string>)>();
-        for (ulong seq = 1; seq < Host.Source.NextSeq; seq++)
+        for (var seq = first; seq < Host.Source.NextSeq; seq++)
         {
             Assert.True(InitialMessage.TryRead(Host.Source.Pair.Share(seq).Span, out var initial));
             var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);

@@ -136,7 +136,7 @@ public sealed class SharedEdgeTests
         for (var round = 0; round < Rounds; round++)
         {
             for (var i = 0; i < Busy * Events; i++) edge.Send(1 + (i / Events), "line");
-            if (round == Rounds - 1) edge.Send(Busy + 1, "rare");
+            if (round == Rounds - 8) edge.Send(Busy + 1, "rare"); // It waits for one round, the others for five seconds.
             edge.Pass(RoundMilliseconds);
         }
 

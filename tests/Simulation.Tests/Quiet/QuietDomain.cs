@@ -83,6 +83,9 @@ internal sealed class QuietDomain : IDisposable
     /// <summary>Gets the host name in each alarm, in the order in which they were raised. It grows with the time of the line.</summary>
     public List<string> AlarmHosts => [.. _cores[0].Correlation.Store.After(0, 1_000).Alarms.Select(alarm => alarm.Read().Key[0].Value)];
 
+    /// <summary>Gets how many syncs the disk of the first core has finished.</summary>
+    public int Syncs { get; private set; }
+
     public EdgeHost Edge => _edges[0];
 
     public ClockReading Now => new(new(_time * Millisecond), (1_800_000_000_000 + _time) * Millisecond, ClockQuality.Sync, 100);
@@ -93,14 +96,6 @@ internal sealed class QuietDomain : IDisposable
         new(EdgeInputKind.Chunk, Connection: 1, Bytes: Encoding.UTF8.GetBytes($"<14>1 - host{_time} shop - - - {text}\n")), NowAt(edge));
 
     public void StepClock(int edge, long milliseconds) => _clockSteps[edge] += milliseconds * Millisecond;
-
-    public void DecideRuleFor(string word)
-    {
-        var time = DateTimeOffset.FromUnixTimeMilliseconds(Now.WallNanoseconds / Millisecond);
-        var decision = SignedText.Sign(_domain, DecisionKind.Rules, "operator", _keys[^1].Signature, time, RuleFor(word));
-        Assert.All(_cores, core => Assert.Null(core.Decide(decision.ToBytes(), time)));
-        UntilChange(() => _cores.Min(core => core.Correlation.DecidedRules.Version));
-    }
 
     /// <summary>Lets time pass, and returns how many batches the last edge has made in it.</summary>
     public int Pass(int milliseconds)
@@ -150,6 +145,7 @@ internal sealed class QuietDomain : IDisposable
             }
 
             if (input.Kind == HostInputKind.DiskSynced) _disks[to].CompleteSync(input.Ticket);
+            if (input.Kind == HostInputKind.DiskSynced && to == 0) Syncs++;
             if (to < Cores) _cores[to].Step(input, Now);
             else _edges[to - Cores].Step(new(EdgeInputKind.Bus, input), NowAt(to - Cores));
         }

@@ -59,6 +59,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         var body = OrderFrames.Encode(body => OrderFrames.Write(body, decision));
         var address = _kernel.Journal.Append((byte)OrderRecord.Decided, body);
         Remember(decision.Value.At.Height, address, _kernel.Journal.LastRecord);
+        _kernel.Journal.EndsRound = true;
         _height.Value = (long)decision.Value.At.Height;
     }
 

@@ -59,11 +59,11 @@ internal sealed class MarkExchange
         return verdict == Verdict.Accepted && !_own.OnResponse(from, mark.IsEmpty ? [] : CountersOf(mark[sizeof(uint)..]));
     }
 
-    public void EndTurn(Instant now)
+    public void EndTurn(Instant now, bool endsRound)
     {
-        if (_kernel.Journal.LastRecord != _knownRecords) _own.OnRecords();
-        if (_own.TryAdvance(now)) SendMark();
-        if (!_unstored.IsEmpty && now >= _nextStore)
+        if (_kernel.Journal.LastRecord != _knownRecords) _own.OnRecords(now);
+        if (_own.TryAdvance(now, endsRound)) SendMark();
+        if (!_unstored.IsEmpty && (endsRound || now >= _nextStore))
         {
             foreach (var peer in _unstored) LogMarkOf(peer.Index);
             _unstored = default;

@@ -17,6 +17,7 @@ public sealed class RollbackProtocol(IKernel kernel, StartProtocol start, Func<u
     private const byte MarkRecord = 47;
     private const byte StatementKind = 0xD7; // No other statement begins with it.
     private const int RoundMs = 1_000;
+    private const int EarlyMs = 400; // Marks share the sync of a cut that comes so shortly before they are due.
     private const int EdgesPerRound = 8; // Limits records and signatures.
 
     private readonly Dictionary<NodeIndex, Keeper> _keepers = kernel.Parts.Domain.Members
@@ -82,11 +83,16 @@ public sealed class RollbackProtocol(IKernel kernel, StartProtocol start, Func<u
     }
 
     /// <inheritdoc />
-    public void EndTurn(in ClockReading now)
+    public void EndTurn(in ClockReading now) => SendMarks(_nextRound, now.Now);
+
+    /// <inheritdoc />
+    public void EndRound(in ClockReading now) => SendMarks(_nextRound.PlusMilliseconds(-EarlyMs), now.Now);
+
+    private void SendMarks(Instant due, Instant now)
     {
         if (head() != _head) (_head, _hasWork) = (head(), true);
-        if (!_hasWork || now.Now < _nextRound) return;
-        (_hasWork, _nextRound) = (false, now.Now.PlusMilliseconds(RoundMs));
+        if (!_hasWork || now < due) return;
+        (_hasWork, _nextRound) = (false, now.PlusMilliseconds(RoundMs));
         var edges = 0;
         foreach (var keeper in _keepers.Values.OrderBy(keeper => keeper.Mark.Position))
         {

@@ -105,7 +105,10 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     public void OnDeadline(in ClockReading now) => _core.OnDeadline(now.Now, this);
 
     /// <inheritdoc />
-    public void EndTurn(in ClockReading now) => _marks?.EndTurn(now.Now);
+    public void EndTurn(in ClockReading now) => _marks?.EndTurn(now.Now, endsRound: false);
+
+    /// <inheritdoc />
+    public void EndRound(in ClockReading now) => _marks?.EndTurn(now.Now, endsRound: true);
 
     /// <inheritdoc />
     public void Restore(in JournalRecord record)

@@ -138,14 +138,30 @@ public sealed class JournalMarkTests : IDisposable
     }
 
     [Fact]
+    public void A_record_gets_its_mark_with_the_end_of_its_round_or_after_the_interval()
+    {
+        var marks = new JournalMarks(new(0), 3);
+        marks.OnRecords(At(1_000));
+        Assert.False(marks.TryAdvance(At(1_020), endsRound: false));
+        Assert.True(marks.TryAdvance(At(1_020), endsRound: true));
+        marks.OnRecords(At(1_030));
+        marks.OnRecords(At(1_090));
+        Assert.False(marks.TryAdvance(At(1_090), endsRound: true));
+        Assert.Equal(At(1_130), marks.NextDeadline);
+        Assert.True(marks.TryAdvance(At(1_130), endsRound: false));
+
+        static Instant At(int milliseconds) => default(Instant).PlusMilliseconds(milliseconds);
+    }
+
+    [Fact]
     public void The_counter_of_a_peer_advances_only_after_its_response()
     {
         var marks = new JournalMarks(new(0), 3);
         Assert.True(marks.OnResponse(new(1), []));
         for (var second = 1; second <= 3; second++)
         {
-            marks.OnRecords();
-            Assert.True(marks.TryAdvance(new(second * 1_000_000_000L)));
+            marks.OnRecords(new(second * 1_000_000_000L));
+            Assert.True(marks.TryAdvance(new(second * 1_000_000_000L), endsRound: true));
         }
 
         Assert.Equal([0UL, 1UL, 0UL], marks.Counters.ToArray());
