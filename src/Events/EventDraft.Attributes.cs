@@ -1,4 +1,7 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using Massif.Events.Columns;
 
 namespace Massif.Events;
 
@@ -137,14 +140,21 @@ public sealed partial class EventDraft
             return;
         }
 
-        if (_attributesLength + length > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
-        var destination = _attributes.AsSpan(_attributesLength, length);
-        destination[0] = kind;
-        destination[1] = (byte)name.Length;
-        BinaryPrimitives.WriteUInt16LittleEndian(destination[2..], (ushort)value.Length);
-        name.CopyTo(destination[AttributeReader.HeadLength..]);
-        value.CopyTo(destination[(AttributeReader.HeadLength + name.Length)..]);
+        var at = _attributesLength;
+        if (at + length + PaddedBuffer.Padding > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
+        BinaryPrimitives.WriteInt32LittleEndian(_attributes.AsSpan(at), kind | (name.Length << 8) | (value.Length << 16));
+        CopyToAttributes(name, at + AttributeReader.HeadLength);
+        CopyToAttributes(value, at + AttributeReader.HeadLength + name.Length);
         _attributesLength += length;
         _fieldBytes += length;
+    }
+
+    // Spare bytes follow the line, so its parts can be copied in whole vectors.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void CopyToAttributes(ReadOnlySpan<byte> text, int at)
+    {
+        ref var source = ref MemoryMarshal.GetReference(text);
+        if ((nuint)Unsafe.ByteOffset(in _area[0], in source) >= (nuint)_rawLength) text.CopyTo(_attributes.AsSpan(at));
+        else PaddedBuffer.CopyPadded(ref source, ref _attributes[at], text.Length);
     }
 }

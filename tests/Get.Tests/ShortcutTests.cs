@@ -11,6 +11,9 @@ namespace Massif.Get.Tests;
 /// <summary>The shortcuts for common lines give the same results as the general code.</summary>
 public sealed class ShortcutTests
 {
+    private const string Json = """{"a":-0.5e+3, "b" : {"c":{},"d":null},"e":[1,"]",[{}],{"h":"i"}],"f\u0041":"\n\"y","t":true,"g":false,"""
+        + """ "z":10,"s":"v"}""";
+
     private readonly Random _random = new(7);
 
     [Fact]
@@ -38,41 +41,72 @@ public sealed class ShortcutTests
         var filter = new KeywordFilter([.. parsers]);
         for (var i = 0; i < keywords.Count; i++)
             for (var before = 0; before < 4; before++)
-                Assert.NotEqual(0UL, filter.BitsOf([.. Bytes("xy", before), .. keywords[i]]) & (1UL << (i / 4)));
-        Assert.NotEqual(ulong.MaxValue, filter.BitsOf("xyxyxyxy"u8));
+                Assert.Equal(0, filter.BitsOf([.. Bytes("xy", before), .. keywords[i]]).MissingFrom(i / 4));
+        Assert.Contains(Enumerable.Range(0, 100), parser => filter.BitsOf("xyxyxyxy"u8).MissingFrom(parser) > 0);
     }
 
     [Fact]
     public void The_keyword_filter_finds_exactly_the_keywords_of_four_or_more_bytes()
     {
-        var keywords = Enumerable.Range(0, 64).Select(_ => Bytes("abC", _random.Next(4, 8))).ToList();
+        var keywords = Enumerable.Range(0, 200).Select(_ => Bytes("abC", _random.Next(4, 8))).ToList();
         var filter = new KeywordFilter([.. keywords.Select(
             own => new DefinedParser(Datasets.Generic, Datasets.Generic, [], [Encoding.ASCII.GetString(own)], new(), []))]);
         for (var round = 0; round < 2_000; round++)
         {
-            var (message, expected) = (Bytes("abC", _random.Next(20)), 0UL);
-            for (var i = 0; i < keywords.Count; i++) expected |= message.AsSpan().IndexOf(keywords[i]) >= 0 ? 1UL << i : 0;
-            Assert.Equal(expected, filter.BitsOf(message));
+            var message = Bytes("abC", _random.Next(round % 2 == 0 ? 20 : 300));
+            var (bits, found) = (filter.BitsOf(message), new List<int>());
+            for (var i = 0; i < keywords.Count; i += Math.Max(1, bits.MissingFrom(i)))
+                if (bits.MissingFrom(i) == 0) found.Add(i);
+            Assert.Equal(Enumerable.Range(0, keywords.Count).Where(i => message.AsSpan().IndexOf(keywords[i]) >= 0), found);
         }
     }
 
     [Fact]
     public void The_json_parser_accepts_what_the_runtime_accepts()
     {
-        const string Valid = """{"a":-0.5e+3, "b" : {"c":{},"d":null},"e":[1,"]"],"f\u0041":"\n\"y","t":true,"g":false,"z":10,"s":"v"}""";
         var (parser, draft) = (new JsonLogParser(), new EventDraft());
-        for (var at = 2; at < Valid.Length - 1; at++)
+        foreach (var json in DamagedJson())
         {
-            foreach (var other in "{}[]\",:\\ \t/01.-+Eu\0".Select(char.ToString).Append(""))
+            draft.Reset(Encoding.ASCII.GetBytes(json));
+            var isValid = Record.Exception(() => JsonDocument.Parse(json).Dispose()) is null;
+            Assert.True(isValid == parser.TryRead([], draft.Raw, Translated.Context, draft), json);
+            Assert.True(isValid == (JsonTokens.EndOfContainer(draft.Raw, 0, depthMax: 9) == json.Length), json);
+        }
+
+        Assert.Equal(-1, JsonTokens.EndOfContainer("""{"a":[[1]]}"""u8, 0, depthMax: 2));
+    }
+
+    [Fact]
+    public void The_walker_finds_the_tokens_of_the_runtime_in_whole_and_truncated_json()
+    {
+        var deep = $$"""{"a":{{new string('[', 70)}}{"b":"c"}{{new string(']', 70)}},"d":"e"}""";
+        foreach (var json in DamagedJson().Concat(Enumerable.Range(1, Json.Length).Select(length => Json[..length])).Append(deep))
+        {
+            var (bytes, walked, read) = (Encoding.ASCII.GetBytes(json), new List<string>(), new List<string>());
+            for (var walker = new JsonWalker(bytes); walker.Read() && (walker is not { Depth: 2, Kind: JsonTokenType.StartArray }
+                || walker.TrySkip());)
             {
-                foreach (var rest in new[] { Valid[at..], Valid[(at + 1)..], "}" })
-                {
-                    var json = Valid[..at] + other + rest;
-                    draft.Reset(Encoding.ASCII.GetBytes(json));
-                    var isValid = Record.Exception(() => JsonDocument.Parse(json).Dispose()) is null;
-                    Assert.True(isValid == parser.TryRead([], draft.Raw, Translated.Context, draft), json);
-                }
+                walked.Add($"{walker.Kind} {walker.Depth} {walker.Start} {Encoding.ASCII.GetString(walker.Text)}");
             }
+
+            var error = Record.Exception(() =>
+            {
+                var reader = new Utf8JsonReader(bytes, isFinalBlock: false, new(new() { AllowTrailingCommas = true, MaxDepth = 99 }));
+                while (reader.Read() && (reader is not { CurrentDepth: 2, TokenType: JsonTokenType.StartArray } || reader.TrySkip()))
+                    read.Add($"{reader.TokenType} {reader.CurrentDepth} {reader.TokenStartIndex} {EventText.Decode(reader.ValueSpan)}");
+            });
+            Assert.True(error is JsonException || read.SequenceEqual(walked), json);
+        }
+    }
+
+    [Fact]
+    public void Long_names_with_equal_ends_keep_their_own_meanings()
+    {
+        var names = new NameCache();
+        for (var round = 0; round < 2; round++)
+        {
+            Assert.Equal(EventField.HttpMethod, names.Find("attributes.http.request.method"u8).Schema?.Field);
+            Assert.Null(names.Find("attributes.smtp.request.method"u8).Schema);
         }
     }
 
@@ -101,6 +135,12 @@ public sealed class ShortcutTests
             Assert.Equal(Describe(general, withFlags: false), Describe(usual, withFlags: false));
         }
     }
+
+    private static IEnumerable<string> DamagedJson() =>
+        from at in Enumerable.Range(2, Json.Length - 3)
+        from other in "{}[]\",:\\ \t/01.-+Eu\0".Select(char.ToString).Append("")
+        from rest in new[] { Json[at..], Json[(at + 1)..], "}" }
+        select Json[..at] + other + rest;
 
     private static List<string> Describe(string line, bool withFlags = true)
     {

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Massif.Get.Parsers;
+using Massif.Get.Structured;
 
 namespace Massif.Get.Definitions;
 
@@ -20,22 +21,22 @@ internal ref struct JsonTree : IDisposable
     public JsonTree(ReadOnlySpan<byte> text)
     {
         _text = text;
-        var reader = new Utf8JsonReader(text, isFinalBlock: false, new(JsonForm.AnyDepth));
+        var reader = new JsonWalker(text);
         Span<int> open = stackalloc int[DepthMax];
         var (depth, name, nameLength, end) = (0, 0, 0, 0);
         while (reader.Read())
         {
-            var (kind, start) = (reader.TokenType, (int)reader.TokenStartIndex);
+            var (kind, start) = (reader.Kind, reader.Start);
             if (kind == JsonTokenType.PropertyName)
             {
-                (name, nameLength) = (start + 1, reader.ValueSpan.Length);
+                (name, nameLength) = (start + 1, reader.IsEscaped ? ~reader.Text.Length : reader.Text.Length);
                 continue;
             }
 
             var isContainer = kind is JsonTokenType.StartObject or JsonTokenType.StartArray;
             var opens = isContainer && depth < DepthMax;
             if (isContainer && !opens && !reader.TrySkip()) break;
-            end = (int)reader.BytesConsumed;
+            end = reader.End;
             if (opens) open[depth++] = _count;
             if (kind is JsonTokenType.EndObject or JsonTokenType.EndArray) Close(open[--depth], end, isCut: false);
             else Add(new(kind, name, nameLength, start, end, _count + 1, IsCut: false));
@@ -55,7 +56,9 @@ internal ref struct JsonTree : IDisposable
     public readonly bool IsCut(int node) => _nodes[node].IsCut;
 
     /// <summary>Returns the name of a member of an object.</summary>
-    public readonly ReadOnlySpan<byte> NameOf(int node) => JsonEscapes.Remove(_text.Slice(_nodes[node].Name, _nodes[node].NameLength));
+    public readonly ReadOnlySpan<byte> NameOf(int node) => _nodes[node].NameLength is >= 0 and var length
+        ? _text.Slice(_nodes[node].Name, length)
+        : JsonEscapes.Remove(_text.Slice(_nodes[node].Name, ~_nodes[node].NameLength));
 
     /// <summary>Returns a value without escapes. An object or array also loses the whitespace between its tokens.</summary>
     public readonly ReadOnlySpan<byte> TextOf(int node)
@@ -104,5 +107,6 @@ internal ref struct JsonTree : IDisposable
         _nodes[_count++] = node;
     }
 
+    /// <summary>A value. The length of its name is complemented if that has escapes.</summary>
     private readonly record struct Node(JsonTokenType Kind, int Name, int NameLength, int Start, int End, int After, bool IsCut);
 }

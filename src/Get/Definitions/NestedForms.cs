@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Get.Parsers;
+using Massif.Get.Structured;
 using Massif.Get.Windows;
 
 namespace Massif.Get.Definitions;
@@ -14,8 +15,7 @@ internal sealed class JsonForm(bool mayBeCut, bool hasAnyDepth = false, int pair
     private const int NameMax = 256;
 
     private static readonly JsonReaderOptions Options = new() { MaxDepth = DepthMax, AllowTrailingCommas = true };
-
-    internal static JsonReaderOptions AnyDepth { get; } = Options with { MaxDepth = int.MaxValue };
+    private static readonly JsonReaderOptions AnyDepth = Options with { MaxDepth = int.MaxValue };
 
     internal override bool MayBegin(byte first) => first is (byte)'{' or (byte)' ';
 
@@ -23,7 +23,9 @@ internal sealed class JsonForm(bool mayBeCut, bool hasAnyDepth = false, int pair
 
     internal override bool IsValid(ReadOnlySpan<byte> text, out bool isCut)
     {
-        var reader = ReaderOf(text);
+        isCut = false;
+        if (text is [(byte)'{', .., (byte)'}'] && JsonTokens.EndOfContainer(text, 0, DepthMax) == text.Length) return true;
+        var reader = new Utf8JsonReader(text, isFinalBlock: !mayBeCut, new(hasAnyDepth ? AnyDepth : Options));
         isCut = true;
         try
         {
@@ -36,48 +38,36 @@ internal sealed class JsonForm(bool mayBeCut, bool hasAnyDepth = false, int pair
         }
     }
 
+    // Only conditions read a broken text, and IsValid refuses it after them.
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {
-        try
-        {
-            ReadValues(text, ref taker);
-        }
-        catch (JsonException)
-        {
-            // Only conditions read a broken text, and IsValid refuses it after them.
-        }
-    }
-
-    private Utf8JsonReader ReaderOf(ReadOnlySpan<byte> text) =>
-        new(text, isFinalBlock: !mayBeCut, new(hasAnyDepth ? AnyDepth : Options));
-
-    private void ReadValues(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
-    {
         const int Nowhere = -1; // No file names what comes after the first value of a list.
-        var reader = ReaderOf(text);
+        var reader = new JsonWalker(text);
         Span<byte> path = stackalloc byte[NameMax];
         Span<int> ends = stackalloc int[DepthMax + 1]; // Where the name of each open object or list ends.
         var (named, pairs) = (0, 0);
         while (!taker.IsDone && reader.Read() && pairs < pairsMax)
         {
-            switch (reader.TokenType)
+            switch (reader.Kind)
             {
                 case JsonTokenType.PropertyName:
-                    named = Append(path, ends[reader.CurrentDepth - 1], reader.ValueSpan);
+                    named = Append(path, ends[reader.Depth - 1], reader.Text);
                     break;
-                case JsonTokenType.StartObject or JsonTokenType.StartArray when reader.CurrentDepth == DepthMax:
+                case JsonTokenType.StartObject or JsonTokenType.StartArray when reader.Depth == DepthMax:
                     if (!reader.TrySkip()) return;
                     named = Nowhere;
                     break;
                 case JsonTokenType.StartObject or JsonTokenType.StartArray:
-                    ends[reader.CurrentDepth] = named;
+                    ends[reader.Depth] = named;
                     break;
                 case JsonTokenType.EndObject or JsonTokenType.EndArray or JsonTokenType.Null:
                     named = Nowhere;
                     break;
                 default:
                     pairs++;
-                    if (named > 0 && (!reader.ValueIsEscaped || taker.Wants(path[..named]))) taker.Take(path[..named], ValueOf(reader));
+                    var isEscaped = reader is { Kind: JsonTokenType.String, IsEscaped: true };
+                    if (named > 0 && (!isEscaped || taker.Wants(path[..named])))
+                        taker.Take(path[..named], isEscaped ? JsonEscapes.Remove(reader.Text) : reader.Text);
                     named = Nowhere;
                     break;
             }
@@ -91,9 +81,6 @@ internal sealed class JsonForm(bool mayBeCut, bool hasAnyDepth = false, int pair
         name.CopyTo(path[length..]);
         return length + name.Length;
     }
-
-    private static ReadOnlySpan<byte> ValueOf(in Utf8JsonReader reader) =>
-        reader.ValueIsEscaped ? JsonEscapes.Remove(reader.ValueSpan) : reader.ValueSpan;
 }
 
 /// <summary>

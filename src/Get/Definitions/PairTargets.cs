@@ -111,11 +111,12 @@ public sealed class PairConditions
     /// <summary>Returns whether the pairs of a text have these values.</summary>
     internal bool Hold(PairForm form, ReadOnlySpan<byte> text, scoped in ReceiveContext context, EventDraft draft)
     {
-        if (AreAll(_forbidden) && form is JsonForm && !MayHaveForbidden(text)) return true; // Saves reading the object once more.
         if (form is JsonForm && !MayHaveRequired(text)) return false;
-        var taker = new PairTaker(null, this, context, draft);
+        var missing = form is JsonForm && !MayHaveForbidden(text) ? _forbidden : 0; // Saves reading the object to its end.
+        if (AreAll(missing)) return true;
+        var taker = new PairTaker(null, this, context, draft) { Checked = missing };
         form.Read(text, ref taker);
-        return AreAll(taker.Held | (_forbidden & ~taker.Checked));
+        return AreAll(taker.Held | missing | (_forbidden & ~taker.Checked));
     }
 
     /// <summary>Returns whether these bits stand for all names.</summary>
@@ -172,8 +173,12 @@ internal ref struct PairTaker(PairTargets? targets, PairConditions? conditions, 
     /// <summary>Gets the conditions that hold.</summary>
     public ulong Held { get; private set; }
 
-    /// <summary>Gets the conditions whose names the message has.</summary>
-    public readonly ulong Checked => _checked;
+    /// <summary>Gets the conditions whose names the message has, or is known to lack.</summary>
+    public ulong Checked
+    {
+        readonly get => _checked;
+        init => _checked = value;
+    }
 
     /// <summary>Returns whether the value of a name can have an effect.</summary>
     public readonly bool Wants(scoped ReadOnlySpan<byte> name) =>

@@ -1,4 +1,3 @@
-using System.Numerics;
 using Massif.Events;
 using Massif.Get.Parsers;
 
@@ -54,7 +53,8 @@ internal sealed class Candidates
         {
             Parsers = Array.FindAll(all, one => one.Parser.MayBegin(first));
             Bits = new ulong[Parsers.Length];
-            Unfiltered = Array.FindLastIndex(Parsers, own.Contains) + 1;
+            // Dozens of parsers for JSON can precede one that reads the program's log among others.
+            Unfiltered = Array.FindLastIndex(Parsers, one => own.Contains(one) && (first != '{' || one.Parser.Applications.Count > 0)) + 1;
             var sets = new List<ushort>();
             for (var i = Unfiltered; i < Parsers.Length; i++)
             {
@@ -79,7 +79,8 @@ internal sealed class Candidates
         public ulong BitsOf(ReadOnlySpan<byte> message) => _filter.BitsOf(message);
 
         /// <summary>Returns a bit for each parser from <see cref="Unfiltered"/> on whose keywords the message may have.</summary>
-        public ulong KeywordBitsOf(ReadOnlySpan<byte> message) => (_keywords ??= _filters.For(Parsers[Unfiltered..])).BitsOf(message);
+        public ParserBits KeywordBitsOf(ReadOnlySpan<byte> message) =>
+            (_keywords ??= _filters.For(Parsers[Unfiltered..])).BitsOf(message);
     }
 
     /// <summary>Walks through a selection.</summary>
@@ -91,7 +92,7 @@ internal sealed class Candidates
         // A few searches for keywords are cheaper than the filter, except in JSON, where every quote may begin one.
         private int _triesBeforeKeywords = message[0] == '{' ? 0 : 3;
         private ulong _bits;
-        private ulong _keywords = ulong.MaxValue;
+        private ParserBits _keywords;
 
         public bool MoveNext(out NamedParser parser)
         {
@@ -103,7 +104,7 @@ internal sealed class Candidates
                 {
                     if ((selection.Bits[at] & _bits) == 0) continue;
                     if (_triesBeforeKeywords-- == 0) _keywords = selection.KeywordBitsOf(_message);
-                    var ruledOut = BitOperations.TrailingZeroCount(BitOperations.RotateRight(_keywords, at - selection.Unfiltered));
+                    var ruledOut = _triesBeforeKeywords < 0 ? _keywords.MissingFrom(at - selection.Unfiltered) : 0;
                     _next = at + Math.Max(1, ruledOut);
                     if (ruledOut > 0) continue;
                 }

@@ -1,5 +1,6 @@
-using System.Buffers.Binary;
+using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Massif.Get.Parsers;
 
 namespace Massif.Get.Recognition;
@@ -14,11 +15,12 @@ internal sealed class KeywordFilter
     private const int HashBits = 14;
     private const int PieceBytes = 3;
 
-    private readonly ushort[] _byHash = new ushort[1 << HashBits]; // An index into _pieces, which keeps the table small.
+    private readonly byte[] _isUsed = new byte[1 << HashBits]; // 0 or 1. It is read for every hash, so it is small.
+    private readonly ushort[] _byHash = new ushort[1 << HashBits]; // An index into _pieces.
     private readonly Piece[][] _pieces;
-    private readonly ulong _always;
+    private readonly ParserBits _always;
 
-    /// <summary>Creates a filter. Parser i has bit i; beyond 64 parsers, some share a bit and are filtered less.</summary>
+    /// <summary>Creates a filter.</summary>
     public KeywordFilter(IReadOnlyList<IMessageParser> parsers)
     {
         List<Piece[]> pieces = [[]];
@@ -26,52 +28,71 @@ internal sealed class KeywordFilter
         {
             if (parsers[i].Keywords.Count == 0 || parsers[i].Keywords.Any(keyword => keyword.Length <= PieceBytes))
             {
-                _always |= 1UL << i;
+                _always.Add(i);
                 continue;
             }
 
             foreach (var keyword in parsers[i].Keywords)
             {
                 var at = RarestPart(keyword);
-                Add(new(keyword, at, 1UL << i), pieces);
-                Add(new(keyword, at + 1, 1UL << i), pieces);
+                Add(new(keyword, at, i), pieces);
+                Add(new(keyword, at + 1, i), pieces);
             }
         }
 
         _pieces = [.. pieces];
     }
 
-    /// <summary>Returns the bits of the parsers that are not ruled out.</summary>
-    [MethodImpl(MethodImplOptions.NoInlining)] // In its large caller, the loop would be short of registers.
-    public ulong BitsOf(ReadOnlySpan<byte> message)
+    /// <summary>Returns the parsers that are not ruled out.</summary>
+    public ParserBits BitsOf(ReadOnlySpan<byte> message)
     {
         var (bits, at) = (_always, 0);
-        var byHash = _byHash.AsSpan(0, 1 << HashBits);
-        for (; at + sizeof(ulong) <= message.Length; at += 6)
+        while (Math.Min((message.Length - at - 2) & ~7, 128) is > 0 and var length)
         {
-            var bytes = BinaryPrimitives.ReadUInt64LittleEndian(message.Slice(at, sizeof(ulong)));
-            if (byHash[HashOf((uint)bytes)] != 0) bits |= Confirm(message, at);
-            if (byHash[HashOf((uint)(bytes >> 16))] != 0) bits |= Confirm(message, at + 2);
-            if (byHash[HashOf((uint)(bytes >> 32))] != 0) bits |= Confirm(message, at + 4);
+            var hits = HitsIn(message.Slice(at, length + 2));
+            at += length;
+            for (; hits != 0; hits &= hits - 1) Confirm(message, at - 2 - (2 * BitOperations.TrailingZeroCount(hits)), ref bits);
         }
 
-        for (; at + PieceBytes <= message.Length; at += 2) bits |= Confirm(message, at);
+        for (; at + PieceBytes <= message.Length; at += 2) Confirm(message, at, ref bits);
         return bits;
     }
 
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private ulong Confirm(ReadOnlySpan<byte> message, int at)
+    /// <summary>Returns a bit for every second position, with the last one lowest. The processor could not predict a branch.</summary>
+    /// <param name="text">A multiple of eight bytes, and two more.</param>
+    [MethodImpl(MethodImplOptions.NoInlining)] // In its large caller, the loop would be short of registers.
+    private ulong HitsIn(ReadOnlySpan<byte> text)
     {
-        var bits = 0UL;
-        foreach (var (keyword, offset, bit) in _pieces[_byHash[HashOf(message[at..])]])
-            if (at >= offset && message[at - offset] == keyword[0] && message[(at - offset)..].StartsWith(keyword)) bits |= bit;
-        return bits;
+        ref var isUsed = ref _isUsed[0];
+        ref var start = ref MemoryMarshal.GetReference(text);
+        var hits = 0UL;
+        for (nint at = 0; at + 10 <= text.Length; at += 8)
+        {
+            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at))));
+            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 2))));
+            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 4))));
+            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 6))));
+        }
+
+        return hits;
     }
 
-    private static int HashOf(ReadOnlySpan<byte> piece) => HashOf((uint)(piece[0] | (piece[1] << 8) | (piece[2] << 16)));
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Confirm(ReadOnlySpan<byte> message, int at, ref ParserBits bits)
+    {
+        foreach (var (keyword, offset, parser) in _pieces[_byHash[HashOf(message[at..])]])
+        {
+            var start = at - offset;
+            if (start < 0 || start + keyword.Length > message.Length) continue;
+            var text = message.Slice(start, keyword.Length);
+            if (((text[0] ^ keyword[0]) | (text[^1] ^ keyword[^1])) == 0 && text.SequenceEqual(keyword)) bits.Add(parser);
+        }
+    }
+
+    private static uint HashOf(ReadOnlySpan<byte> piece) => HashOf((uint)(piece[0] | (piece[1] << 8) | (piece[2] << 16)));
 
     // The factor ends with a zero byte, so the fourth byte does not count.
-    private static int HashOf(uint bytes) => (int)((bytes * 0x9E37_7900) >> (32 - HashBits));
+    private static uint HashOf(uint bytes) => (bytes * 0x9E37_7900) >> (32 - HashBits);
 
     // Chooses by the two bytes that both pieces have.
     private static int RarestPart(byte[] keyword) =>
@@ -81,7 +102,9 @@ internal sealed class KeywordFilter
 
     private void Add(Piece piece, List<Piece[]> pieces)
     {
-        ref var index = ref _byHash[HashOf(piece.Keyword.AsSpan(piece.Offset))];
+        var hash = HashOf(piece.Keyword.AsSpan(piece.Offset));
+        _isUsed[hash] = 1;
+        ref var index = ref _byHash[hash];
         if (index == 0)
         {
             index = (ushort)pieces.Count;
@@ -91,5 +114,5 @@ internal sealed class KeywordFilter
         pieces[index] = [.. pieces[index], piece];
     }
 
-    private readonly record struct Piece(byte[] Keyword, int Offset, ulong Bit);
+    private readonly record struct Piece(byte[] Keyword, int Offset, int Parser);
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
@@ -45,56 +44,56 @@ internal sealed class JsonLogParser : IMessageParser
         LogRecord.Fill(ref fields, isJson: true, context, draft);
     }
 
-    private static bool TryCollect(scoped ReadOnlySpan<byte> json, ref LogFields fields)
+    private static bool TryCollect(scoped ReadOnlySpan<byte> json, ref LogFields fields) =>
+        EndOfObject(json, 0, stackalloc byte[RecordFields.NameBytesMax + 1], 0, 0, ref fields) == json.Length;
+
+    /// <summary>Adds the members of the object at a position, and returns its end; -1 if it is invalid.</summary>
+    /// <param name="json">The text.</param>
+    /// <param name="at">The position.</param>
+    /// <param name="path">It begins with the object's name and a dot.</param>
+    /// <param name="start">Their length.</param>
+    /// <param name="depth">The number of objects around it.</param>
+    /// <param name="fields">The list.</param>
+    private static int EndOfObject(
+        scoped ReadOnlySpan<byte> json, int at, scoped Span<byte> path, int start, int depth, ref LogFields fields)
     {
-        Span<byte> path = stackalloc byte[RecordFields.NameBytesMax + 1];
-        Span<short> outer = stackalloc short[SentLines.DepthMax]; // The length of the path at each depth.
-        var (depth, start, isFirst) = (0, 0, true);
-        for (var at = 1; at > 0 && at < json.Length;)
+        at = JsonTokens.SkipBlanks(json, at + 1);
+        if (json[at] == '}') return at + 1;
+        for (; ; at++)
         {
-            at = JsonTokens.SkipBlanks(json, at);
-            if (json[at] == '}')
+            var from = JsonTokens.EndOfName(json, at, out var name, out var isEscaped);
+            if (from < 0) return -1;
+            if (isEscaped) name = JsonEscapes.Remove(name);
+            var (kind, end) = (json[from], start + name.Length);
+            if (end >= path.Length || (kind == '{' && depth == SentLines.DepthMax))
             {
-                if (depth == 0) return at == json.Length - 1;
-                (start, isFirst, at) = (outer[--depth], false, at + 1);
-                continue;
+                at = LeaveOut(json, from, ref fields);
+            }
+            else if (kind == '{')
+            {
+                name.CopyTo(path[start..]);
+                path[end] = (byte)'.';
+                at = EndOfObject(json, from, path, end == 0 ? 0 : end + 1, depth + 1, ref fields);
+            }
+            else
+            {
+                at = JsonTokens.EndOfValue(json, from, out isEscaped);
+                if (at < 0) return -1;
+                if (start > 0) name.CopyTo(path[start..]);
+                var quote = kind == '"' ? 1 : 0;
+                if (kind != 'n') fields.Add(start > 0 ? path[..end] : name, json[(from + quote)..(at - quote)], isEscaped, quote > 0);
             }
 
-            if (!isFirst && json[at++] != ',') return false;
-            var from = ReadName(json, at, out var own);
-            if (from < 0) return false;
-            var (kind, end, isEscaped) = ((char)json[from], start + own.Length, false);
-            var isLeftOut = end >= path.Length || (kind == '{' && depth == outer.Length);
-            isFirst = kind == '{' && !isLeftOut;
-            at = kind == '"' ? JsonTokens.EndOfString(json, from, out isEscaped)
-                : isFirst ? from + 1
-                : kind is '{' or '[' ? JsonTokens.EndOfContainer(json, from)
-                : JsonTokens.EndOfScalar(json, from);
-            if (isLeftOut && (at > 0 || kind is '{' or '[')) fields.IsFull = true;
-            if (isLeftOut || at < 0 || kind == 'n') continue;
-
-            if (start > 0 || isFirst) own.CopyTo(path[start..]);
-            var quote = kind == '"' ? 1 : 0;
-            if (isFirst) (outer[depth++], path[end], start) = ((short)start, (byte)'.', end == 0 ? 0 : end + 1);
-            else fields.Add(start > 0 ? path[..end] : own, json[(from + quote)..(at - quote)], isEscaped, isText: quote > 0);
+            if ((uint)at >= (uint)json.Length) return -1;
+            if (json[at] != ',' && json[at = JsonTokens.SkipBlanks(json, at)] != ',') return json[at] == '}' ? at + 1 : -1;
         }
-
-        return false;
     }
 
-    /// <summary>Reads a name and its colon, and returns the position of the value; -1 if they are invalid.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static int ReadName(ReadOnlySpan<byte> json, int at, out ReadOnlySpan<byte> name)
+    private static int LeaveOut(scoped ReadOnlySpan<byte> json, int from, ref LogFields fields)
     {
-        name = [];
-        at = JsonTokens.SkipBlanks(json, at);
-        if (json[at] != '"') return -1;
-        var end = JsonTokens.EndOfString(json, at, out var isEscaped);
-        if (end < 0) return -1;
-        name = json[(at + 1)..(end - 1)];
-        if (isEscaped) name = JsonEscapes.Remove(name);
-        end = JsonTokens.SkipBlanks(json, end);
-        return json[end] == ':' ? JsonTokens.SkipBlanks(json, end + 1) : -1;
+        var end = JsonTokens.EndOfValue(json, from, out _);
+        if (end > 0 || (char)json[from] is '{' or '[') fields.IsFull = true;
+        return end;
     }
 
     /// <summary>Quotes Python's NaN and Infinity, and escapes the <c>\x22</c> of nginx. Null if the text has none of them.</summary>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
 
@@ -45,12 +46,13 @@ internal ref struct LogFields
 
     public readonly bool Has(scoped ReadOnlySpan<byte> name) => IndexOf(name) >= 0;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value, bool isEscaped = false, bool isText = true)
     {
         if (name.IsEmpty) return;
         ref readonly var meaning = ref _storage.Names.Find(name);
         if (name.Length > RecordFields.NameBytesMax || Count == CountMax
-            || (Count >= LabelsMax && meaning.Fact.Fact == Fact.None && !meaning.IsOfSchema))
+            || (Count >= LabelsMax && meaning.Fact.Fact == Fact.None && meaning.Schema is null))
         {
             IsFull = true;
             return;
@@ -72,8 +74,11 @@ internal ref struct LogFields
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped) =>
-        !isEscaped && _line.Overlaps(text, out var at) ? new(at, text.Length) : Copy(text, isEscaped);
+    private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped)
+    {
+        var at = Unsafe.ByteOffset(in MemoryMarshal.GetReference(_line), in MemoryMarshal.GetReference(text));
+        return !isEscaped && (nuint)at < (nuint)_line.Length ? new((int)at, text.Length) : Copy(text, isEscaped);
+    }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private Part Copy(scoped ReadOnlySpan<byte> text, bool isEscaped)
@@ -86,6 +91,7 @@ internal ref struct LogFields
         return part;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly ReadOnlySpan<byte> TextOf(Part part) =>
         part.Start >= 0 ? _line.Slice(part.Start, part.Length) : _storage.Bytes.AsSpan(~part.Start, part.Length);
 

@@ -51,7 +51,7 @@ internal static class SchemaFields
         var (conventions, client, status, target, request) = (0, 0, 0, 0, -1);
         for (var i = from; i < to; i++)
         {
-            if (!fields.Meaning(i).IsOfSchema || SchemaNames.Of(fields.Name(i)) is not { } name) continue;
+            if (fields.Meaning(i).Schema is not { } name) continue;
             conventions |= 1 << (int)name.Convention;
             if (name.Convention < Convention.Nginx) continue;
             if (name.Field == EventField.SourceAddress) client = 1;
@@ -67,7 +67,7 @@ internal static class SchemaFields
             if (convention == Convention.Request && request >= 0) SetRequest(fields.Value(request), draft);
             for (var i = from; i < to && (conventions & (1 << (int)convention)) != 0; i++)
             {
-                if (SchemaNames.Of(fields.Name(i)) is not { } name || name.Convention != convention) continue;
+                if (fields.Meaning(i).Schema is not { } name || name.Convention != convention) continue;
                 if (knowsContainer && name.Field is EventField.ContainerId or EventField.ContainerName or EventField.ContainerImage)
                     continue;
                 if (FirstItem(fields.Value(i), name.Field) is not ([] or [(byte)'-']) and var value) Set(name, value, draft);

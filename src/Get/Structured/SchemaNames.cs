@@ -4,7 +4,7 @@ using Massif.Get.Parsers;
 namespace Massif.Get.Structured;
 
 /// <summary>The naming convention of a field, in the order of precedence.</summary>
-internal enum Convention
+internal enum Convention : byte
 {
     Ecs,
 
@@ -19,7 +19,7 @@ internal enum Convention
 }
 
 /// <summary>The field of the schema for a name.</summary>
-internal sealed record SchemaName(EventField Field, Convention Convention);
+internal readonly record struct SchemaName(EventField Field, Convention Convention);
 
 /// <summary>The names in structured logs that fill the schema.</summary>
 /// <remarks>No name leads to the dataset, tags, channel, <c>massif.*</c> or <c>log.source.*</c>, so a line cannot forge them.</remarks>
@@ -50,14 +50,14 @@ public static class SchemaNames
     // OpenTelemetry's exporters for files and consoles nest the attributes.
     private static readonly string[] Prefixes = ["", "attributes.", "Attributes.", "resource.", "Resource.", "resource.attributes."];
 
-    private static readonly NameTable<SchemaName> ByName = new(All());
+    private static readonly NameTable<SchemaName?> ByName = new(All().Select(row => (row.Name, (SchemaName?)row.Meaning)));
 
     /// <summary>Returns the fields that can hold the value of a label, or a part of it.</summary>
     public static EventField[] FieldsOf(ReadOnlySpan<byte> label) => Of(label) switch
     {
         null => [],
         { Field: EventField.UrlPath, Convention: not Convention.Ecs } => [EventField.UrlDomain, EventField.UrlPath, EventField.UrlQuery],
-        var name => [name.Field],
+        { Field: var field } => [field],
     };
 
     /// <summary>Returns the meaning of a name; null if it is only a label.</summary>
