@@ -120,6 +120,51 @@ public sealed class ShapedEncodingTests
         Assert.All([bare, labeled], builder => Assert.InRange(Encode(builder.Build()).Length, 11_000, 12_200)); // Three times 31 bits.
     }
 
+    [Fact]
+    public void Names_in_json_are_no_tokens_wherever_they_stand_unless_they_may_vary()
+    {
+        var batch = Json(Enumerable.Range(0, 200).Select(i =>
+            $$"""{"pad":"{{new string('x', i + 1)}}","app.kubernetes.io/name":{"b":{{i}}},"id{{i}}":"\"bob\":"}"""));
+        var (packed, table) = (new BatchPacker().Pack(batch, allowsColumns: true, allowsShapes: true).ToArray(), new ColumnTable());
+        Assert.True(table.TryLoad(packed, batch.Length));
+        Assert.Equal(4, Assert.Single(table.Shapes).Template.Tokens);
+        Assert.Equal(batch, table.ReadBatch(0));
+        Assert.Equal(Encode(batch), new BatchPacker { IsForSegments = true }.Pack(batch, allowsColumns: true, allowsShapes: true));
+    }
+
+    [Fact]
+    public void Any_line_that_is_flagged_as_json_is_restored()
+    {
+        var random = new Random(6);
+        for (var round = 0; round < 20 * Rounds; round++)
+        {
+            var (batch, encoder) = (Json(Enumerable.Range(0, 50).Select(_ => random.GetString("\"\":aaaaa1\\", random.Next(200)))),
+                new ShapedEncoder { FixesNames = true });
+            Assert.True(encoder.TryAdd(batch, Open(batch)));
+            var table = new ColumnTable();
+            Assert.True(table.TryLoad(encoder.Pack(), batch.Length));
+            Assert.Equal(batch, table.ReadBatch(0));
+        }
+    }
+
+    [Fact]
+    public void A_stem_matches_the_same_texts_with_and_without_padding()
+    {
+        var (random, stem, text) = (new Random(7), new PaddedBuffer(), new PaddedBuffer());
+        for (var round = 0; round < 50_000; round++)
+        {
+            var (prefix, alphabet) = (new string('u', random.Next(3) * 9), round % 2 == 0 ? "00123456789/:" : "0123456789abcdefgA`");
+            (stem.Length, text.Length) = (0, 0);
+            Stem.Split(Next(), stem);
+            text.Append(Next());
+            var matches = Stem.TryMatch(stem.Span, text.Span, out var expected);
+            Assert.Equal(matches, Stem.TryMatchPadded(stem.Span, text.Span, out var number));
+            Assert.True(!matches || number == expected);
+
+            byte[] Next() => Encoding.ASCII.GetBytes(prefix + random.GetString(alphabet, random.Next(10)));
+        }
+    }
+
     /// <summary>Cores neither validate such a batch after restoring it, nor restore it for their archives.</summary>
     [Fact]
     public void Whatever_a_faulty_edge_gets_accepted_is_a_valid_batch_and_the_same_in_a_segment()
@@ -208,6 +253,20 @@ public sealed class ShapedEncodingTests
             draft.SetAddress(EventField.PeerAddress, IpAddress.FromIPv4((uint)random.Next()));
             draft.AddAttribute("name"u8, Encoding.UTF8.GetBytes(name));
             draft.AddAttribute("less"u8, -port);
+            Assert.True(builder.TryAdd(draft));
+        }
+
+        return builder.Build();
+    }
+
+    private static byte[] Json(IEnumerable<string> lines)
+    {
+        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        foreach (var line in lines)
+        {
+            draft.Reset(Encoding.UTF8.GetBytes(line));
+            draft.Flags = EventFlags.Json;
+            draft.SetText(EventField.Message, draft.Raw);
             Assert.True(builder.TryAdd(draft));
         }
 

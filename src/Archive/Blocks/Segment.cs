@@ -91,7 +91,7 @@ internal sealed class Segment
     /// <summary>Restores the batches at some positions, and compresses each: as shaped columns, or more quickly.</summary>
     public List<PlacedBatch> Restore(ulong first, ulong last, bool isShaped)
     {
-        var (table, packer) = (new ColumnTable(), new BatchPacker());
+        var (table, packer) = (new ColumnTable(), new BatchPacker { IsForSegments = true });
         OpenIn(table);
         return ReadPlaces().FindAll(one => one.Placed.Position >= first && one.Placed.Position <= last).ConvertAll(one =>
         {

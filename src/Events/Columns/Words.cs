@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -39,6 +40,11 @@ public static class Words
         ref var start = ref MemoryMarshal.GetReference(text[..64]);
         return MaskOf(ref start, 0) | (MaskOf(ref start, 16) << 16) | (MaskOf(ref start, 32) << 32) | (MaskOf(ref start, 48) << 48);
     }
+
+    /// <summary>Returns whether the start of a text with at least 64 bytes is one word of at most that length.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static bool IsOne(ReadOnlySpan<byte> text, int length) =>
+        BitOperations.TrailingZeroCount(~(length <= 16 ? MaskOf(ref MemoryMarshal.GetReference(text[..16]), 0) : MaskOf(text))) >= length;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong MaskOf(ref byte start, nuint at)

@@ -18,6 +18,9 @@ public sealed class BatchPacker
     private ColumnEncoder? _columns;
     private ShapedEncoder? _shaped;
 
+    /// <summary>Gets whether its shapes must be those of every release, because all cores must build equal segments of them.</summary>
+    public bool IsForSegments { get; init; }
+
     /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
     /// <param name="batch">A valid batch in its binary form.</param>
     /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
@@ -37,7 +40,7 @@ public sealed class BatchPacker
 
     private ReadOnlySpan<byte> PackColumns(ReadOnlySpan<byte> batch, BatchReader events, bool allowsShapes)
     {
-        if (allowsShapes) return (_shaped ??= new()).TryAdd(batch, events) ? _shaped.Pack() : [];
+        if (allowsShapes) return (_shaped ??= new() { FixesNames = !IsForSegments }).TryAdd(batch, events) ? _shaped.Pack() : [];
         return (_columns ??= new(Level)).TryAdd(batch, events) ? _columns.Encode().Span : [];
     }
 

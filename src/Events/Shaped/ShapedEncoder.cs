@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Events.Columns;
@@ -10,9 +11,6 @@ internal sealed class ShapedEncoder
 {
     private const int FrequentRows = 4, CandidatesMax = 128, ComparisonsMax = 4;
 
-    [ThreadStatic]
-    private static ZstdSharp.Compressor? _compressor;
-
     private readonly PaddedBuffer _batches = new(), _stems = new(), _template = new(), _encoded = new();
     private readonly ByteSet _headers = new(), _distinct = new(), _keys = new();
     private readonly List<Row> _events = [];
@@ -22,10 +20,13 @@ internal sealed class ShapedEncoder
     private readonly IntegerWriter _integers;
     private readonly ColumnBuilder _column;
     private (long Earliest, long Latest) _starts;
-    private int _width, _nextToken;
+    private int _width, _nextToken, _lastKey;
     private bool _hasInternal;
 
     public ShapedEncoder() => _column = new(_arena, _integers = new(_arena, allowsPlanes: false));
+
+    /// <summary>Gets whether <see cref="MemberNames"/> go into templates. Cores of release 0.4.0 keep them as tokens.</summary>
+    public bool FixesNames { get; init; }
 
     public PaddedBuffer Texts { get; } = new();
 
@@ -61,7 +62,7 @@ internal sealed class ShapedEncoder
         _encoded.Length = 0;
         var encoded = _encoded.Append(ColumnFormat.HeadBytes + Texts.Length + Numbers.Length);
         var body = encoded[ColumnFormat.HeadBytes..];
-        if (!(_compressor ??= new(1)).TryWrap(Texts.Span, body[..(Texts.Length - 1)], out var stored))
+        if (!ZstandardEncoder.TryCompress(Texts.Span, body[..(Texts.Length - 1)], out var stored, quality: 1, windowLog2: 0))
             Texts.Span.CopyTo(body[..(stored = Texts.Length)]);
         Numbers.Span.CopyTo(body[stored..]);
 
@@ -122,8 +123,11 @@ internal sealed class ShapedEncoder
             var (header, values) = (events.HeaderNumber, EventFormat.ValuesLength(view.HeaderBytes));
             if (header > used || values + view.Raw.Length >= ushort.MaxValue) return false;
             used = Math.Max(used, header + 1);
-            var row = new Row(new(headers[header], view.Mask, fieldsAt, values, rawAt, view.Raw.Length), view.TimeObserved, view.TimeStored,
-                BitConverter.ToUInt32(view.HeaderBytes[EventFormat.ErrorAt..]));
+            var bytes = new EventBytes(headers[header], view.Mask, fieldsAt, values, rawAt, view.Raw.Length)
+            {
+                HasFixedNames = FixesNames && (view.Flags & EventFlags.Json) != 0,
+            };
+            var row = new Row(bytes, view.TimeObserved, view.TimeStored, BitConverter.ToUInt32(view.HeaderBytes[EventFormat.ErrorAt..]));
             if (!TrySplit(ref row, isCoarse: false)) return false;
             _events.Add(row);
             (fieldsAt, rawAt) = (fieldsAt + view.FieldBytes.Length, rawAt + view.Raw.Length);
@@ -136,7 +140,9 @@ internal sealed class ShapedEncoder
     {
         row.CellsAt = _splitter.Cells.Count;
         if (!_splitter.TrySplit(_batches.Bytes, row.Bytes, isCoarse)) return false;
-        row.Key = _keys.Add(_splitter.Key.Span);
+        // Comparing is faster than hashing, and the lines of a busy program follow each other.
+        var key = _splitter.Key.Span;
+        row.Key = _lastKey = _lastKey < _keys.Count && key.SequenceEqual(_keys[_lastKey]) ? _lastKey : _keys.Add(key);
         return true;
     }
 
@@ -250,8 +256,7 @@ internal sealed class ShapedEncoder
     {
         var cells = CollectionsMarshal.AsSpan(_splitter.Cells)[cell..];
         if (CountEqual(rows, cell, cell, isWithFirst: true) == rows.Length) rows = rows[..1];
-        _column.Begin(rows.Length);
-        foreach (var row in rows) _column.Add(_batches.Bytes.AsSpan(cells[(int)row].At, cells[(int)row].Length), isBinary);
+        _column.Begin(_batches.Bytes, cells, rows, isBinary);
         EndColumn();
     }
 

@@ -145,9 +145,9 @@ public sealed class TermCollector
         var digits = 0;
         for (var at = 0; at < run.Length; at++)
         {
-            var isDigit = char.IsAsciiDigit((char)run[at]);
-            if (digits >= TermHash.MinIdLength && !isDigit) AddDigits(run[(at - digits)..at]);
-            digits = isDigit ? digits + 1 : 0;
+            var ifDigit = (run[at] - ('9' + 1)) >> 31; // A mask, as letters are unpredictable. All of them come after the digits.
+            if ((digits & ~ifDigit) >= TermHash.MinIdLength) AddDigits(run[(at - digits)..at]);
+            digits = (digits + 1) & ifDigit;
         }
 
         if (digits >= TermHash.MinIdLength) AddDigits(run[^digits..]);

@@ -3,12 +3,17 @@ using Massif.Events.Columns;
 
 namespace Massif.Events.Shaped;
 
+/// <summary>The bytes of a token or slot in one event.</summary>
+internal record struct Cell(int At, int Length);
+
 /// <summary>Builds one <see cref="Column"/> after another, from texts or from other columns. Not thread-safe.</summary>
 internal sealed class ColumnBuilder(Arena arena, IntegerWriter integers)
 {
     private readonly PaddedBuffer _stem = new();
+    private readonly (int At, int Length, int Code, long Number)[] _recent = new (int, int, int, long)[64];
     private ArraySegment<long> _codes;
-    private int _count, _previous;
+    private ulong _hasRecent; // A bit for each of those that is a text of this column.
+    private int _count;
 
     public ByteSet Stems { get; } = new();
 
@@ -32,19 +37,26 @@ internal sealed class ColumnBuilder(Arena arena, IntegerWriter integers)
         return Numbers;
     }
 
-    public void Add(ReadOnlySpan<byte> text, bool isBinary)
+    /// <summary>Starts a column with the text that each row has in padded bytes.</summary>
+    /// <param name="bytes">The bytes.</param>
+    /// <param name="cells">The places of texts.</param>
+    /// <param name="rows">The index of each row's cell.</param>
+    /// <param name="isBinary">Whether the texts have no numbers.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Begin(byte[] bytes, ReadOnlySpan<Cell> cells, ReadOnlySpan<long> rows, bool isBinary)
     {
-        // Trying the previous stem is faster, and keeps an ID hexadecimal that happens to have no letter.
-        if (_count == 0 || !Stem.TryMatch(Stems[_previous], text, out var number))
+        Begin(rows.Length);
+        Span<long> codes = _codes.AsSpan(0, rows.Length), numbers = Numbers.AsSpan(0, rows.Length);
+        var stem = ReadOnlySpan<byte>.Empty;
+        (_count, _hasRecent) = (rows.Length, 0);
+        for (var (row, code) = (0, 0); row < rows.Length; codes[row++] = code)
         {
-            (_stem.Length, number) = (0, 0);
-            if (isBinary) Stem.Write(_stem, text);
-            else number = Stem.Split(text, _stem);
-            _previous = Stems.Add(_stem.Span);
+            var (at, length) = cells[(int)rows[row]];
+            // Trying the previous stem is faster, and keeps an ID hexadecimal that happens to have no letter.
+            if (row > 0 && Stem.TryMatchPadded(stem, bytes.AsSpan(at, length), out numbers[row])) continue;
+            (code, numbers[row]) = Split(bytes, at, length, isBinary);
+            stem = Stems[code];
         }
-
-        (_codes.Array![_codes.Offset + _count], Numbers.Array![Numbers.Offset + _count]) = (_previous, number);
-        _count++;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -77,6 +89,22 @@ internal sealed class ColumnBuilder(Arena arena, IntegerWriter integers)
         }
 
         integers.Write(bytes, Numbers);
+    }
+
+    private (int Code, long Number) Split(byte[] bytes, int at, int length, bool isBinary)
+    {
+        // Most columns that change their stem have a few words.
+        var start = BitConverter.ToUInt64(bytes.AsSpan(at, sizeof(ulong))) << (64 - (8 * Math.Min(length, sizeof(ulong))));
+        var slot = (int)((start * 0x9E37_79B9_7F4A_7C15) >> 58) ^ (length & 63);
+        ref var recent = ref _recent[slot];
+        if (((_hasRecent >> slot) & 1) != 0 && recent.Length == length && FoundShape.AreEqual(bytes, at, recent.At, length))
+            return (recent.Code, recent.Number);
+
+        (_stem.Length, _hasRecent) = (0, _hasRecent | (1UL << slot));
+        if (isBinary) Stem.Write(_stem, bytes.AsSpan(at, length));
+        var number = isBinary ? 0 : Stem.Split(bytes.AsSpan(at, length), _stem);
+        recent = (at, length, Stems.Add(_stem.Span), number);
+        return (recent.Code, number);
     }
 
     // The number often follows from the stem, as in the version of a browser.

@@ -102,6 +102,17 @@ internal readonly record struct Notation(byte Code)
         return LengthOf(number = value) == text.Length;
     }
 
+    /// <summary>Does the same for an integer in the first 1 to 8 bytes of a word, without a loop.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool TryParseShort(ulong text, int length, out long number)
+    {
+        var digits = (text ^ ('0' * Ones)) << (64 - (8 * length));
+        var pairs = ((digits * 10) + (digits >> 8)) & 0x00FF_00FF_00FF_00FF;
+        var fours = ((pairs * 100) + (pairs >> 16)) & 0x0000_FFFF_0000_FFFF;
+        number = (uint)((fours * 10_000) + (fours >> 32));
+        return ((digits | (digits + (6 * Ones))) & (0xF0 * Ones)) == 0 && length >= Width && (((byte)text != '0') | (length == Width));
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int DigitsOf(ulong number)
     {
@@ -134,6 +145,7 @@ internal readonly record struct Notation(byte Code)
         return length + WriteShort((uint)(number % 100_000_000), 8, ref Unsafe.Add(ref text, length));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong HexadecimalOf(uint number)
     {
         var digits = (number | ((ulong)number << 16)) & 0x0000_FFFF_0000_FFFF;
@@ -144,11 +156,22 @@ internal readonly record struct Notation(byte Code)
 
     private static bool TryParseHexadecimal(ReadOnlySpan<byte> text, out long number)
     {
-        var (value, wrong) = (0L, 0);
+        var (value, wrong) = (0L, 0UL);
+        for (; text.Length >= sizeof(ulong); text = text[sizeof(ulong)..])
+        {
+            // Eight digits at once. They are right if writing their number gives them again.
+            var eight = BinaryPrimitives.ReadUInt64LittleEndian(text);
+            var digits = BinaryPrimitives.ReverseEndianness((eight + (9 * ((eight >> 6) & Ones))) & (15 * Ones));
+            digits = (digits | (digits >> 4)) & 0x00FF_00FF_00FF_00FF;
+            digits = (digits | (digits >> 8)) & 0x0000_FFFF_0000_FFFF;
+            var part = (uint)(digits | (digits >> 16));
+            (value, wrong) = ((value << 32) + part, wrong | (eight ^ HexadecimalOf(part)));
+        }
+
         foreach (var one in text)
         {
             var digit = (one + (9 * (one >> 6))) & 15;
-            (value, wrong) = ((value << 4) + digit, wrong | (one ^ "0123456789abcdef"u8[digit]));
+            (value, wrong) = ((value << 4) + digit, wrong | (uint)(one ^ "0123456789abcdef"u8[digit]));
         }
 
         number = value;

@@ -1,3 +1,7 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 using Massif.Events.Columns;
 
 namespace Massif.Events.Shaped;
@@ -48,6 +52,23 @@ internal readonly record struct Stem(int At, ushort PrefixLength, byte SuffixLen
         number = 0;
         return text.Length >= prefix + suffix && (prefix == 0 || text.StartsWith(stem.Slice(HeadBytes, prefix)))
             && (suffix == 0 || text.EndsWith(stem[^suffix..])) && new Notation(stem[0]).TryParse(text[prefix..^suffix], out number);
+    }
+
+    /// <summary>Does the same if both are followed by padding, and is faster for a short word or integer.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static bool TryMatchPadded(ReadOnlySpan<byte> stem, ReadOnlySpan<byte> text, out long number)
+    {
+        var (prefix, notation) = (stem.Length - HeadBytes, new Notation(stem[0]));
+        if (stem[3] > 0 || prefix > Vector128<byte>.Count) return TryMatch(stem, text, out number);
+        ref var start = ref MemoryMarshal.GetReference(text);
+        var same = Vector128.Equals(Vector128.LoadUnsafe(in stem[0], HeadBytes), Vector128.LoadUnsafe(ref start));
+        var digits = text.Length - prefix;
+        number = 0;
+        if (digits < 0 || BitOperations.TrailingZeroCount(~same.ExtractMostSignificantBits()) < prefix) return false;
+        if (notation.Kind == NotationKind.None) return digits == 0;
+        return notation.Kind == NotationKind.Integer && (uint)(digits - 1) < sizeof(ulong)
+            ? notation.TryParseShort(Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, prefix)), digits, out number)
+            : notation.TryParse(text[prefix..], out number);
     }
 
     /// <summary>Returns the number of dots in the texts of a stored stem.</summary>

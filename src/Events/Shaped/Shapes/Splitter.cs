@@ -5,11 +5,12 @@ using Massif.Events.Columns;
 
 namespace Massif.Events.Shaped;
 
-/// <summary>The bytes of a token or slot in one event.</summary>
-internal readonly record struct Cell(int At, int Length);
-
 /// <summary>An event in the bytes of its batch.</summary>
-internal readonly record struct EventBytes(int Header, ulong Mask, int FieldsAt, int ValuesLength, int RawAt, int RawLength);
+internal readonly record struct EventBytes(int Header, ulong Mask, int FieldsAt, int ValuesLength, int RawAt, int RawLength)
+{
+    /// <summary>Gets whether the <see cref="MemberNames"/> of its line belong to the template instead of being tokens.</summary>
+    public bool HasFixedNames { get; init; }
+}
 
 /// <summary>Takes valid events apart into a <see cref="Template"/> and cells. Not thread-safe.</summary>
 /// <remarks>
@@ -51,6 +52,7 @@ internal sealed class Splitter
         for (var at = 0; at <= one.RawLength; at += 64)
             (_inToken[at >> 6], _cuts[at >> 6]) = (Words.MaskOf(bytes.AsSpan(one.RawAt + at)), 0);
         _inToken[one.RawLength >> 6] &= (1UL << one.RawLength) - 1;
+        if (one.HasFixedNames) MemberNames.Remove(bytes.AsSpan(one.RawAt), one.RawLength, _inToken);
 
         var entries =
             MemoryMarshal.Cast<byte, uint>(bytes.AsSpan(one.FieldsAt, ColumnFormat.EntryBytes * BitOperations.PopCount(one.Mask)));
@@ -141,7 +143,13 @@ internal sealed class Splitter
         for (var slot = 0; slot < kinds.Length; slot++)
         {
             var value = new Cell(valuesAt + _bounds[slot], _bounds[slot + 1] - _bounds[slot]);
-            AddSlot(kinds[slot], kinds[slot] == SlotKind.Literal ? value : default, value);
+            var name = kinds[slot] == SlotKind.Literal ? value.Length : 0;
+            _slots.Reserve(3 + name);
+            BitConverter.TryWriteBytes(_slots.Bytes.AsSpan(_slots.Length, 4), (int)kinds[slot] | (name << 8));
+            PaddedBuffer.Copy(_bytes, value.At, _slots.Bytes, _slots.Length + 3, name);
+            _slots.Length += 3 + name;
+            Cells.Add(value);
+            if (kinds[slot] == SlotKind.Text && !Words.IsOne(_bytes.AsSpan(value.At), value.Length)) JoinInLine(value);
         }
 
         return true;
@@ -149,32 +157,29 @@ internal sealed class Splitter
 
     private int AddLabels(int at, int end)
     {
-        var labels = 0;
+        _slots.Reserve(end - at); // A label is longer than its slot.
+        var (bytes, slots, cells) = (_bytes, _slots.Bytes, Cells);
+        var (length, labels) = (_slots.Length, 0);
         for (_cursor = 0; at < end; labels++)
         {
-            var head = BitConverter.ToUInt32(_bytes.AsSpan(at, AttributeReader.HeadLength));
-            var name = new Cell(at + AttributeReader.HeadLength, (byte)(head >> 8));
-            AddSlot((SlotKind)(byte)head, name, new(name.At + name.Length, (int)(head >> 16)));
-            at = name.At + name.Length + (int)(head >> 16);
+            var head = Unsafe.ReadUnaligned<uint>(ref bytes[at]);
+            var name = (byte)(head >> 8);
+            var value = new Cell(at + AttributeReader.HeadLength + name, (int)(head >> 16));
+            ref var slot = ref slots[length];
+            Unsafe.WriteUnaligned(ref slot, head & ushort.MaxValue);
+            PaddedBuffer.CopyPadded(ref bytes[at + AttributeReader.HeadLength], ref Unsafe.Add(ref slot, 3), name);
+            (length, at) = (length + 3 + name, value.At + value.Length);
+            cells.Add(value);
+            if ((SlotKind)(byte)head == SlotKind.Text && !Words.IsOne(bytes.AsSpan(value.At), value.Length)) JoinInLine(value);
         }
 
+        _slots.Length = length;
         return labels;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void AddSlot(SlotKind kind, Cell name, Cell value)
-    {
-        _slots.Reserve(3 + name.Length);
-        BitConverter.TryWriteBytes(_slots.Bytes.AsSpan(_slots.Length, 4), (int)kind | (name.Length << 8));
-        PaddedBuffer.Copy(_bytes, name.At, _slots.Bytes, _slots.Length + 3, name.Length);
-        _slots.Length += 3 + name.Length;
-        Cells.Add(value);
-        if (kind == SlotKind.Text && value.Length is > 1 and <= SoughtBytesMax) JoinInLine(value);
     }
 
     private void JoinInLine(Cell value)
     {
-        if (BitOperations.TrailingZeroCount(~Words.MaskOf(_bytes.AsSpan(value.At))) >= value.Length) return; // One word.
+        if (value.Length is <= 1 or > SoughtBytesMax) return;
         for (; _misses < MissesMax; _cursor = 0)
         {
             var found = _bytes.AsSpan(_event.RawAt + _cursor, _event.RawLength - _cursor).IndexOf(_bytes.AsSpan(value.At, value.Length));
@@ -220,13 +225,18 @@ internal sealed class Splitter
     private void FindTokens(Span<Cell> tokens)
     {
         var (started, ended, carry) = (0, 0, 0UL);
-        for (var chunk = 0; chunk <= _event.RawLength >> 6; carry = _inToken[chunk++] >> 63)
+        for (var (chunk, at) = (0, _event.RawAt); chunk <= _event.RawLength >> 6; chunk++, at += 64)
         {
-            var at = _event.RawAt + (chunk << 6);
-            for (var starts = _inToken[chunk] & (~((_inToken[chunk] << 1) | carry) | _cuts[chunk]); starts != 0; starts &= starts - 1)
-                tokens[started++] = new(at + BitOperations.TrailingZeroCount(starts), 0);
-            for (var ends = _ends[chunk]; ends != 0; ends &= ends - 1, ended++)
-                tokens[ended] = new(tokens[ended].At, at + BitOperations.TrailingZeroCount(ends) - tokens[ended].At);
+            var (inToken, ends) = (_inToken[chunk], _ends[chunk]);
+            for (var starts = inToken & (~((inToken << 1) | carry) | _cuts[chunk]); starts != 0; starts &= starts - 1)
+                tokens[started++].At = at + BitOperations.TrailingZeroCount(starts);
+            for (; ends != 0; ends &= ends - 1)
+            {
+                ref var token = ref tokens[ended++];
+                token.Length = at + BitOperations.TrailingZeroCount(ends) - token.At;
+            }
+
+            carry = inToken >> 63;
         }
     }
 
