@@ -40,8 +40,8 @@ public sealed class ShortcutTests
             own => new DefinedParser(Datasets.Generic, Datasets.Generic, [], [.. own.Select(Encoding.ASCII.GetString)], new(), []));
         var filter = new KeywordFilter([.. parsers]);
         for (var i = 0; i < keywords.Count; i++)
-            for (var before = 0; before < 4; before++)
-                Assert.Equal(0, filter.BitsOf([.. Bytes("xy", before), .. keywords[i]]).MissingFrom(i / 4));
+            for (var around = 0; around < 14; around++)
+                Assert.Equal(0, filter.BitsOf([.. Bytes("xy", around), .. keywords[i], .. Bytes("xy", around)]).MissingFrom(i / 4));
         Assert.Contains(Enumerable.Range(0, 100), parser => filter.BitsOf("xyxyxyxy"u8).MissingFrom(parser) > 0);
     }
 
@@ -95,6 +95,7 @@ public sealed class ShortcutTests
                 while (reader.Read() && (reader is not { CurrentDepth: 2, TokenType: JsonTokenType.StartArray } || reader.TrySkip()))
                     read.Add($"{reader.TokenType} {reader.CurrentDepth} {reader.TokenStartIndex} {EventText.Decode(reader.ValueSpan)}");
             });
+            if (walked.Count > read.Count && walked[^1].StartsWith("PropertyName", StringComparison.Ordinal)) walked.RemoveAt(read.Count);
             Assert.True(error is JsonException || read.SequenceEqual(walked), json);
         }
     }

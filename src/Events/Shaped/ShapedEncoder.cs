@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Events.Columns;
@@ -10,6 +9,9 @@ namespace Massif.Events.Shaped;
 internal sealed class ShapedEncoder
 {
     private const int FrequentRows = 4, CandidatesMax = 128, ComparisonsMax = 4;
+
+    [ThreadStatic]
+    private static ZstdSharp.Compressor? _compressor;
 
     private readonly PaddedBuffer _batches = new(), _stems = new(), _template = new(), _encoded = new();
     private readonly ByteSet _headers = new(), _distinct = new(), _keys = new();
@@ -62,7 +64,7 @@ internal sealed class ShapedEncoder
         _encoded.Length = 0;
         var encoded = _encoded.Append(ColumnFormat.HeadBytes + Texts.Length + Numbers.Length);
         var body = encoded[ColumnFormat.HeadBytes..];
-        if (!ZstandardEncoder.TryCompress(Texts.Span, body[..(Texts.Length - 1)], out var stored, quality: 1, windowLog2: 0))
+        if (!(_compressor ??= new(1)).TryWrap(Texts.Span, body[..(Texts.Length - 1)], out var stored))
             Texts.Span.CopyTo(body[..(stored = Texts.Length)]);
         Numbers.Span.CopyTo(body[stored..]);
 

@@ -8,16 +8,17 @@ namespace Massif.Get.Recognition;
 /// <summary>Finds in one pass over a message which parsers may find one of their <see cref="IMessageParser.Keywords"/> in it.</summary>
 /// <remarks>
 /// It hashes three bytes at every second position of the message. The table has two overlapping pieces of each keyword, so one of them is
-/// hashed wherever the keyword is. A parser with a keyword too short for that searches for itself.
+/// hashed wherever the keyword is. Keywords too short for that are searched singly, by the parser itself if it has no others.
 /// </remarks>
 internal sealed class KeywordFilter
 {
     private const int HashBits = 14;
     private const int PieceBytes = 3;
 
-    private readonly byte[] _isUsed = new byte[1 << HashBits]; // 0 or 1. It is read for every hash, so it is small.
+    private readonly uint[] _next = new uint[1 << (HashBits - 2)]; // For four hashes, a bit for the bytes that may follow their pieces.
     private readonly ushort[] _byHash = new ushort[1 << HashBits]; // An index into _pieces.
     private readonly Piece[][] _pieces;
+    private readonly List<Piece> _short = [];
     private readonly ParserBits _always;
 
     /// <summary>Creates a filter.</summary>
@@ -26,13 +27,14 @@ internal sealed class KeywordFilter
         List<Piece[]> pieces = [[]];
         for (var i = 0; i < parsers.Count; i++)
         {
-            if (parsers[i].Keywords.Count == 0 || parsers[i].Keywords.Any(keyword => keyword.Length <= PieceBytes))
+            if (parsers[i].Keywords.All(keyword => keyword.Length <= PieceBytes))
             {
                 _always.Add(i);
                 continue;
             }
 
-            foreach (var keyword in parsers[i].Keywords)
+            _short.AddRange(parsers[i].Keywords.Where(keyword => keyword.Length <= PieceBytes).Select(keyword => new Piece(keyword, 0, i)));
+            foreach (var keyword in parsers[i].Keywords.Where(keyword => keyword.Length > PieceBytes))
             {
                 var at = RarestPart(keyword);
                 Add(new(keyword, at, i), pieces);
@@ -44,6 +46,7 @@ internal sealed class KeywordFilter
     }
 
     /// <summary>Returns the parsers that are not ruled out.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public ParserBits BitsOf(ReadOnlySpan<byte> message)
     {
         var (bits, at) = (_always, 0);
@@ -55,6 +58,8 @@ internal sealed class KeywordFilter
         }
 
         for (; at + PieceBytes <= message.Length; at += 2) Confirm(message, at, ref bits);
+        foreach (var piece in _short)
+            if (message.IndexOf(piece.Keyword) >= 0) bits.Add(piece.Parser);
         return bits;
     }
 
@@ -63,18 +68,22 @@ internal sealed class KeywordFilter
     [MethodImpl(MethodImplOptions.NoInlining)] // In its large caller, the loop would be short of registers.
     private ulong HitsIn(ReadOnlySpan<byte> text)
     {
-        ref var isUsed = ref _isUsed[0];
-        ref var start = ref MemoryMarshal.GetReference(text);
+        ref var next = ref _next[0];
         var hits = 0UL;
         for (nint at = 0; at + 10 <= text.Length; at += 8)
         {
-            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at))));
-            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 2))));
-            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 4))));
-            hits = (hits * 2) + Unsafe.Add(ref isUsed, HashOf(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at + 6))));
+            ref var start = ref Unsafe.Add(ref MemoryMarshal.GetReference(text), at);
+            hits = (hits * 2) + Hit(ref next, ref start);
+            hits = (hits * 2) + Hit(ref next, ref Unsafe.Add(ref start, 2));
+            hits = (hits * 2) + Hit(ref next, ref Unsafe.Add(ref start, 4));
+            hits = (hits * 2) + Hit(ref next, ref Unsafe.Add(ref start, 6));
         }
 
         return hits;
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        static uint Hit(ref uint next, ref byte piece) =>
+            (Unsafe.Add(ref next, HashOf(Unsafe.ReadUnaligned<uint>(ref piece)) >> 2) >> Unsafe.Add(ref piece, PieceBytes)) & 1;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -94,16 +103,16 @@ internal sealed class KeywordFilter
     // The factor ends with a zero byte, so the fourth byte does not count.
     private static uint HashOf(uint bytes) => (bytes * 0x9E37_7900) >> (32 - HashBits);
 
-    // Chooses by the two bytes that both pieces have.
-    private static int RarestPart(byte[] keyword) =>
-        Enumerable.Range(0, keyword.Length - PieceBytes).MinBy(at => Frequency(keyword[at + 1]) + Frequency(keyword[at + 2]));
+    // Chooses by the two bytes that both pieces have. If possible, another byte follows each.
+    private static int RarestPart(byte[] keyword) => Enumerable.Range(0, Math.Max(1, keyword.Length - PieceBytes - 1))
+        .MinBy(at => Frequency(keyword[at + 1]) + Frequency(keyword[at + 2]));
 
     private static int Frequency(byte one) => "wvkbyfghpmucdlnirsoate\" "u8.IndexOf(one);
 
     private void Add(Piece piece, List<Piece[]> pieces)
     {
         var hash = HashOf(piece.Keyword.AsSpan(piece.Offset));
-        _isUsed[hash] = 1;
+        _next[hash >> 2] |= piece.Keyword.AsSpan(piece.Offset + PieceBytes) is [var next, ..] ? 1u << next : uint.MaxValue;
         ref var index = ref _byHash[hash];
         if (index == 0)
         {

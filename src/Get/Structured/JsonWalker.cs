@@ -4,7 +4,10 @@ using System.Text.Json;
 namespace Massif.Get.Structured;
 
 /// <summary>Reads the tokens of a JSON object as <see cref="Utf8JsonReader"/> does, but faster, because it checks nothing.</summary>
-/// <remarks>The text may be truncated. If it is invalid, the tokens are arbitrary. Containers below level 64 must be skipped.</remarks>
+/// <remarks>
+/// The text may be truncated, and then a last name needs no colon. If it is invalid, the tokens are arbitrary. Containers below level 64
+/// must be skipped.
+/// </remarks>
 internal ref struct JsonWalker(ReadOnlySpan<byte> json)
 {
     private readonly ReadOnlySpan<byte> _json = json;
