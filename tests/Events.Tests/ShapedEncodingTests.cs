@@ -153,7 +153,7 @@ public sealed class ShapedEncodingTests
         var (random, stem, text) = (new Random(7), new PaddedBuffer(), new PaddedBuffer());
         for (var round = 0; round < 50_000; round++)
         {
-            var (prefix, alphabet) = (new string('u', random.Next(3) * 9), round % 2 == 0 ? "00123456789/:" : "0123456789abcdefgA`");
+            var (prefix, alphabet) = (new string('u', random.Next(4) * 15), round % 2 == 0 ? "00123456789/:" : "0123456789abcdefgA`");
             (stem.Length, text.Length) = (0, 0);
             Stem.Split(Next(), stem);
             text.Append(Next());

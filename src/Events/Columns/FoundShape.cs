@@ -93,7 +93,7 @@ internal sealed class FoundShape
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool AreEqual(byte[] bytes, int left, int right, int length)
+    private static bool AreEqual(byte[] bytes, int left, int right, int length)
     {
         if (length > 16) return bytes.AsSpan(left, length).SequenceEqual(bytes.AsSpan(right, length));
         var same = Vector128.Equals(Vector128.Create(bytes, left), Vector128.Create(bytes, right)).ExtractMostSignificantBits();

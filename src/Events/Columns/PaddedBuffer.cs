@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -78,6 +79,19 @@ internal sealed class PaddedBuffer
             Vector128.LoadUnsafe(ref source, at + 16).StoreUnsafe(ref destination, at + 16);
         }
         while ((at += 32) < (nuint)count);
+    }
+
+    /// <summary>Compares whole vectors, and so reads up to 32 bytes more than needed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static bool EqualsPadded(ref byte left, ref byte right, int count)
+    {
+        for (nuint at = 0; ; at += 32, count -= 32)
+        {
+            var same = Vector256.Equals(Vector256.LoadUnsafe(ref left, at), Vector256.LoadUnsafe(ref right, at));
+            var length = BitOperations.TrailingZeroCount(~same.ExtractMostSignificantBits());
+            if (length >= count) return true;
+            if (length < 32) return false;
+        }
     }
 
     /// <summary>Returns the start of a reusable array, which is replaced by a larger one if needed.</summary>

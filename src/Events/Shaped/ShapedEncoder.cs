@@ -242,12 +242,14 @@ internal sealed class ShapedEncoder
     private int CountEqual(ReadOnlySpan<long> rows, int cell, int otherCell, bool isWithFirst)
     {
         var cells = CollectionsMarshal.AsSpan(_splitter.Cells);
-        var (bytes, other) = (_batches.Bytes, cells[(int)rows[0] + otherCell]);
+        ref var bytes = ref _batches.Bytes[0];
+        var other = cells[(int)rows[0] + otherCell];
         for (var row = 0; row < rows.Length; row++)
         {
             var one = cells[(int)rows[row] + cell];
             if (!isWithFirst) other = cells[(int)rows[row] + otherCell];
-            if (one.Length != other.Length || !FoundShape.AreEqual(bytes, one.At, other.At, one.Length)) return row;
+            if (one.Length != other.Length) return row;
+            if (!PaddedBuffer.EqualsPadded(ref Unsafe.Add(ref bytes, one.At), ref Unsafe.Add(ref bytes, other.At), one.Length)) return row;
         }
 
         return rows.Length;

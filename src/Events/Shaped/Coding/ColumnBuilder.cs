@@ -97,8 +97,8 @@ internal sealed class ColumnBuilder(Arena arena, IntegerWriter integers)
         var start = BitConverter.ToUInt64(bytes.AsSpan(at, sizeof(ulong))) << (64 - (8 * Math.Min(length, sizeof(ulong))));
         var slot = (int)((start * 0x9E37_79B9_7F4A_7C15) >> 58) ^ (length & 63);
         ref var recent = ref _recent[slot];
-        if (((_hasRecent >> slot) & 1) != 0 && recent.Length == length && FoundShape.AreEqual(bytes, at, recent.At, length))
-            return (recent.Code, recent.Number);
+        if (((_hasRecent >> slot) & 1) != 0 && recent.Length == length
+            && PaddedBuffer.EqualsPadded(ref bytes[at], ref bytes[recent.At], length)) return (recent.Code, recent.Number);
 
         (_stem.Length, _hasRecent) = (0, _hasRecent | (1UL << slot));
         if (isBinary) Stem.Write(_stem, bytes.AsSpan(at, length));

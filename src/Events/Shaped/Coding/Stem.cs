@@ -1,7 +1,5 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 using Massif.Events.Columns;
 
 namespace Massif.Events.Shaped;
@@ -59,12 +57,12 @@ internal readonly record struct Stem(int At, ushort PrefixLength, byte SuffixLen
     public static bool TryMatchPadded(ReadOnlySpan<byte> stem, ReadOnlySpan<byte> text, out long number)
     {
         var (prefix, notation) = (stem.Length - HeadBytes, new Notation(stem[0]));
-        if (stem[3] > 0 || prefix > Vector128<byte>.Count) return TryMatch(stem, text, out number);
+        if (stem[3] > 0) return TryMatch(stem, text, out number);
         ref var start = ref MemoryMarshal.GetReference(text);
-        var same = Vector128.Equals(Vector128.LoadUnsafe(in stem[0], HeadBytes), Vector128.LoadUnsafe(ref start));
         var digits = text.Length - prefix;
         number = 0;
-        if (digits < 0 || BitOperations.TrailingZeroCount(~same.ExtractMostSignificantBits()) < prefix) return false;
+        if (digits < 0 || !PaddedBuffer.EqualsPadded(ref Unsafe.Add(ref MemoryMarshal.GetReference(stem), HeadBytes), ref start, prefix))
+            return false;
         if (notation.Kind == NotationKind.None) return digits == 0;
         return notation.Kind == NotationKind.Integer && (uint)(digits - 1) < sizeof(ulong)
             ? notation.TryParseShort(Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, prefix)), digits, out number)
