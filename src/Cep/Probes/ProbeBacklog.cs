@@ -16,7 +16,8 @@ public sealed class ProbeBacklog(Probe probe, long bytesMax)
     private readonly List<Entry> _held = [];
     private readonly HashSet<int> _keys = []; // The hashes of their keys.
     private readonly byte[] _name = new byte[KeyReader.BytesMax];
-    private long _began, _due, _bytes;
+    private readonly Queue<EncodedEvent> _spare = []; // While a flood lasts. New copies would live long enough to cause full collections.
+    private long _began, _due, _bytes, _spareBytes;
 
     /// <summary>Gets the states and the alerts.</summary>
     public ProbeTable Table { get; } = new(probe, bytesMax);
@@ -41,11 +42,12 @@ public sealed class ProbeBacklog(Probe probe, long bytesMax)
         }
 
         if (_held.Count == 0) _began = now;
-        var (copy, shown) = (one.Copy(), show());
+        var (copy, shown) = (Copy(one), show());
         _held.Add(new(time, number, copy, shown == one ? copy : shown.Copy()));
         _keys.Add(HashOf(view));
         _bytes += EntryBytes + copy.Length + (shown == one ? 0 : shown.Length);
         _due = Math.Min(now + PauseMax, _began + WaitMax);
+        while (_bytes + _spareBytes > bytesMax / 2 && _spare.Count > 0) TakeSpare();
         if (_bytes > bytesMax / 2 || _due <= now) Release(now);
     }
 
@@ -59,11 +61,32 @@ public sealed class ProbeBacklog(Probe probe, long bytesMax)
 
     private void Release(long now)
     {
+        _spare.Clear();
+        _spareBytes = 0;
         if (_held.Count == 0) return;
         foreach (var entry in _held.OrderBy(entry => entry.Time)) Table.Take(entry.Number, entry.Event.View, now, () => entry.Shown);
+        foreach (var entry in _bytes > bytesMax / 2 ? _held : [])
+        {
+            _spare.Enqueue(entry.Event);
+            _spareBytes += EntryBytes + entry.Event.Length;
+        }
+
         _held.Clear();
         _keys.Clear();
         _bytes = 0;
+    }
+
+    private EncodedEvent Copy(EncodedEvent one)
+    {
+        var copy = _spare.Count > 0 ? TakeSpare() : new();
+        copy.Set(one);
+        return copy;
+    }
+
+    private EncodedEvent TakeSpare()
+    {
+        _spareBytes -= EntryBytes + _spare.Peek().Length;
+        return _spare.Dequeue();
     }
 
     private int HashOf(in EventView view) => KeyHash.Of(_name.AsSpan(0, Math.Max(0, KeyReader.Read(view, probe.Key.AsSpan(), _name))));

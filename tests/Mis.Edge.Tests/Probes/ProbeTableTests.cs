@@ -157,6 +157,25 @@ public sealed class ProbeTableTests
     }
 
     [Fact]
+    public void A_flood_of_late_events_reuses_its_copies_and_raises_all_alerts()
+    {
+        const int Bursts = 2_000;
+        var (backlog, allocated) = (new ProbeBacklog(Parse(Burst), 100_000), 0L);
+        Func<EncodedEvent> show = () => _seen;
+        for (var i = 0; i < 40 * Bursts; i++)
+        {
+            var number = Encode(i % 40 == 39 ? "opened" : "badge", (i / 40 * 200) + (i % 40 / 10), "gate", 50 * Day)!.Value;
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            backlog.Take(number, _seen, _seen.View, Now * Second, show);
+            allocated += GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+
+        backlog.Advance(backlog.NextDeadline!.Value);
+        Assert.Equal(Enumerable.Range(0, Bursts).Select(burst => $"opened {(burst * 200) + 3}"), Alerts(backlog.Table));
+        Assert.InRange(allocated / (40 * Bursts), 0, 200);
+    }
+
+    [Fact]
     public void A_live_event_follows_the_backlog_of_its_key()
     {
         var backlog = new ProbeBacklog(Parse(Burst), 1 << 20);
