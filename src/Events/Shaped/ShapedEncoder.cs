@@ -22,10 +22,13 @@ internal sealed class ShapedEncoder
     private readonly IntegerWriter _integers;
     private readonly ColumnBuilder _column;
     private (long Earliest, long Latest) _starts;
-    private int _width, _nextToken;
+    private int _width, _nextToken, _lastKey;
     private bool _hasInternal;
 
     public ShapedEncoder() => _column = new(_arena, _integers = new(_arena, allowsPlanes: false));
+
+    /// <summary>Gets whether <see cref="MemberNames"/> go into templates. Cores of release 0.4.0 keep them as tokens.</summary>
+    public bool FixesNames { get; init; }
 
     public PaddedBuffer Texts { get; } = new();
 
@@ -122,8 +125,11 @@ internal sealed class ShapedEncoder
             var (header, values) = (events.HeaderNumber, EventFormat.ValuesLength(view.HeaderBytes));
             if (header > used || values + view.Raw.Length >= ushort.MaxValue) return false;
             used = Math.Max(used, header + 1);
-            var row = new Row(new(headers[header], view.Mask, fieldsAt, values, rawAt, view.Raw.Length), view.TimeObserved, view.TimeStored,
-                BitConverter.ToUInt32(view.HeaderBytes[EventFormat.ErrorAt..]));
+            var bytes = new EventBytes(headers[header], view.Mask, fieldsAt, values, rawAt, view.Raw.Length)
+            {
+                HasFixedNames = FixesNames && (view.Flags & EventFlags.Json) != 0,
+            };
+            var row = new Row(bytes, view.TimeObserved, view.TimeStored, BitConverter.ToUInt32(view.HeaderBytes[EventFormat.ErrorAt..]));
             if (!TrySplit(ref row, isCoarse: false)) return false;
             _events.Add(row);
             (fieldsAt, rawAt) = (fieldsAt + view.FieldBytes.Length, rawAt + view.Raw.Length);
@@ -136,7 +142,9 @@ internal sealed class ShapedEncoder
     {
         row.CellsAt = _splitter.Cells.Count;
         if (!_splitter.TrySplit(_batches.Bytes, row.Bytes, isCoarse)) return false;
-        row.Key = _keys.Add(_splitter.Key.Span);
+        // Comparing is faster than hashing, and the lines of a busy program follow each other.
+        var key = _splitter.Key.Span;
+        row.Key = _lastKey = _lastKey < _keys.Count && key.SequenceEqual(_keys[_lastKey]) ? _lastKey : _keys.Add(key);
         return true;
     }
 
@@ -234,12 +242,14 @@ internal sealed class ShapedEncoder
     private int CountEqual(ReadOnlySpan<long> rows, int cell, int otherCell, bool isWithFirst)
     {
         var cells = CollectionsMarshal.AsSpan(_splitter.Cells);
-        var (bytes, other) = (_batches.Bytes, cells[(int)rows[0] + otherCell]);
+        ref var bytes = ref _batches.Bytes[0];
+        var other = cells[(int)rows[0] + otherCell];
         for (var row = 0; row < rows.Length; row++)
         {
             var one = cells[(int)rows[row] + cell];
             if (!isWithFirst) other = cells[(int)rows[row] + otherCell];
-            if (one.Length != other.Length || !FoundShape.AreEqual(bytes, one.At, other.At, one.Length)) return row;
+            if (one.Length != other.Length) return row;
+            if (!PaddedBuffer.EqualsPadded(ref Unsafe.Add(ref bytes, one.At), ref Unsafe.Add(ref bytes, other.At), one.Length)) return row;
         }
 
         return rows.Length;
@@ -250,8 +260,7 @@ internal sealed class ShapedEncoder
     {
         var cells = CollectionsMarshal.AsSpan(_splitter.Cells)[cell..];
         if (CountEqual(rows, cell, cell, isWithFirst: true) == rows.Length) rows = rows[..1];
-        _column.Begin(rows.Length);
-        foreach (var row in rows) _column.Add(_batches.Bytes.AsSpan(cells[(int)row].At, cells[(int)row].Length), isBinary);
+        _column.Begin(_batches.Bytes, cells, rows, isBinary);
         EndColumn();
     }
 
