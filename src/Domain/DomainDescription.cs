@@ -258,7 +258,14 @@ public sealed class DomainDescription
     public IReadOnlyList<DomainOperator> Operators { get => _operators; init => _operators = value; }
 
     /// <summary>Gets the tenants other than the default one, also those that were removed.</summary>
-    public IReadOnlyList<DomainTenant> Tenants { get; init; } = [];
+    public IReadOnlyList<DomainTenant> Tenants
+    {
+        get;
+        init => (field, PresentByName) = (value, TenantViews.ByName(value));
+    } = [];
+
+    /// <summary>Gets the <see cref="TenantViews.PresentTenants"/> by name. All views share it.</summary>
+    internal IReadOnlyDictionary<string, DomainTenant> PresentByName { get; private init; } = TenantViews.ByName([]);
 
     /// <summary>Gets the tenant for which this is a <see cref="ViewOf">view</see>; the default one for the description itself.</summary>
     public DomainTenant Tenant { get; private set; } = DomainTenant.Default;

@@ -4,12 +4,11 @@ namespace Massif.Domain;
 public static class TenantViews
 {
     /// <summary>Returns the default tenant and all others that are not removed.</summary>
-    public static IEnumerable<DomainTenant> PresentTenants(this DomainDescription domain) =>
-        domain.Tenants.Where(tenant => !tenant.IsRemoved).Prepend(DomainTenant.Default);
+    public static IEnumerable<DomainTenant> PresentTenants(this DomainDescription domain) => PresentOf(domain.Tenants);
 
     /// <summary>Returns a tenant, also the default one; null if there is none of this name, or it was removed.</summary>
     public static DomainTenant? FindTenant(this DomainDescription domain, string name) =>
-        domain.PresentTenants().FirstOrDefault(tenant => tenant.Name == name);
+        domain.PresentByName.GetValueOrDefault(name);
 
     /// <summary>Returns the tenant with a number, even if it was removed; null for <see cref="DomainTenant.Nobody"/>.</summary>
     public static DomainTenant? TenantAt(this DomainDescription domain, ushort number) =>
@@ -46,4 +45,11 @@ public static class TenantViews
             ? named
             : DomainTenant.Nobody;
     }
+
+    // A description that is not yet validated can repeat a name.
+    internal static Dictionary<string, DomainTenant> ByName(IEnumerable<DomainTenant> tenants) =>
+        PresentOf(tenants).DistinctBy(tenant => tenant.Name).ToDictionary(tenant => tenant.Name);
+
+    private static IEnumerable<DomainTenant> PresentOf(IEnumerable<DomainTenant> tenants) =>
+        tenants.Where(tenant => !tenant.IsRemoved).Prepend(DomainTenant.Default);
 }

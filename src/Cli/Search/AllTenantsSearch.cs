@@ -8,7 +8,7 @@ namespace Massif.Cli;
 /// <summary>Runs one search in several tenants, and joins their results into pages. It serves one search, page after page.</summary>
 /// <remarks>Events are merged by time, and counts are added. Stages and SQL run in each tenant alone, and their rows name it.</remarks>
 /// <param name="tenants">The names of the tenants.</param>
-/// <param name="ask">Requests a page in a tenant.</param>
+/// <param name="ask">Requests a page in a tenant. It runs for several tenants at once.</param>
 internal sealed class AllTenantsSearch(
     IReadOnlyList<string> tenants, Func<string, SearchRequest, CancellationToken, Task<SearchAnswer>> ask)
 {
@@ -54,20 +54,31 @@ internal sealed class AllTenantsSearch(
         return answer.Json is null ? throw new TenantFailedException($"tenant {tenant}: {answer.Error}") : answer;
     }
 
+    /// <summary>Returns the first page of each tenant, in their order. It asks a few at a time.</summary>
+    private async IAsyncEnumerable<TenantPage> AskAllAsync(
+        Func<string, SearchRequest> requestFor, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        foreach (var some in tenants.Chunk(TenantReads.MaxAtOnce))
+            foreach (var page in await Task.WhenAll(some.Select(tenant => AskOneAsync(tenant, requestFor(tenant))))) yield return page;
+
+        async Task<TenantPage> AskOneAsync(string tenant, SearchRequest page) => new(tenant, page, await AskAsync(tenant, page, cancel));
+    }
+
     private async Task<string> CountAsync(SearchRequest request, CancellationToken cancel)
     {
         var total = 0L;
-        foreach (var tenant in tenants) total += (await AskAsync(tenant, request, cancel)).Read()!.Count!.Value;
+        await foreach (var page in AskAllAsync(_ => request, cancel)) total += page.Answer.Read()!.Count!.Value;
         return new JsonObject { ["count"] = total }.ToJsonString();
     }
 
     private async Task<string> CountValuesAsync(SearchRequest request, CancellationToken cancel)
     {
         var counts = new Dictionary<string, long>();
-        foreach (var tenant in tenants)
+
+        // A value that is rare in each tenant can be the most frequent one in all.
+        await foreach (var (tenant, _, answer) in AskAllAsync(_ => request with { Limit = MaxValues }, cancel))
         {
-            // A value that is rare in each tenant can be the most frequent one in all.
-            var own = (await AskAsync(tenant, request with { Limit = MaxValues }, cancel)).Read()!;
+            var own = answer.Read()!;
             if (own.Different > own.Values!.Count)
                 throw new TenantFailedException($"tenant {tenant} has too many values to add them up; use a stage such as: | top FIELD");
             foreach (var (value, count) in own.Values) counts[value] = counts.GetValueOrDefault(value) + count;
@@ -105,7 +116,9 @@ internal sealed class AllTenantsSearch(
     {
         request = request with { Limit = Math.Min(request.Limit, Math.Max(MinPage, MaxBufferedEvents / tenants.Count)) };
         var heads = new PriorityQueue<(int Tenant, IAsyncEnumerator<JsonElement> Events), (long Time, int Tenant)>();
-        for (var i = 0; i < tenants.Count; i++) await AdvanceAsync(i, ReadAsync(tenants[i], request, cancel).GetAsyncEnumerator(cancel));
+        var number = 0;
+        await foreach (var first in AskAllAsync(_ => request, cancel))
+            await AdvanceAsync(number++, ReadAsync(first, cancel).GetAsyncEnumerator(cancel));
         while (heads.TryDequeue(out var head, out _))
         {
             yield return WithTenant(head.Events.Current, tenants[head.Tenant]);
@@ -125,20 +138,20 @@ internal sealed class AllTenantsSearch(
         _columns[TenantField.Name] = new JsonObject { ["name"] = TenantField.Name, ["role"] = "group" };
         var stages = request.Stages?.TrimStart().TrimStart('|') ?? "";
         var usesField = stages.Contains(TenantField.Name, StringComparison.Ordinal);
-        foreach (var tenant in tenants)
-        {
-            var own = usesField ? request with { Stages = $"eval {TenantField.Name} = \"{tenant}\" | {stages}" } : request;
-            await foreach (var row in ReadAsync(tenant, own, cancel)) yield return WithTenant(row, tenant);
-        }
+        await foreach (var first in AskAllAsync(RequestFor, cancel))
+            await foreach (var row in ReadAsync(first, cancel)) yield return WithTenant(row, first.Tenant);
+
+        SearchRequest RequestFor(string tenant) =>
+            usesField ? request with { Stages = $"eval {TenantField.Name} = \"{tenant}\" | {stages}" } : request;
     }
 
     /// <summary>Returns the events or rows of all pages of one tenant.</summary>
-    private async IAsyncEnumerable<JsonElement> ReadAsync(
-        string tenant, SearchRequest request, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<JsonElement> ReadAsync(TenantPage first, [EnumeratorCancellation] CancellationToken cancel)
     {
+        var (tenant, request, answer) = first;
         for (var page = request; page is not null;)
         {
-            var answer = await AskAsync(tenant, page, cancel);
+            if (!ReferenceEquals(page, request)) answer = await AskAsync(tenant, page, cancel);
             var json = answer.Json!.Value;
             Collect(tenant, json);
             var items = json.GetProperty(request.Kind == SearchKind.Events ? "events" : "rows");
@@ -160,6 +173,8 @@ internal sealed class AllTenantsSearch(
         IEnumerable<JsonNode> ListOf(string name) =>
             page.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(item => JsonNode.Parse(item.GetRawText())!) : [];
     }
+
+    private sealed record TenantPage(string Tenant, SearchRequest Request, SearchAnswer Answer);
 
     private sealed class TenantFailedException(string message) : Exception(message);
 }

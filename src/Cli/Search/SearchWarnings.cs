@@ -42,14 +42,18 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     {
         var answer = await new ProgressLine(parse.InvocationConfiguration.Error).SearchAsync(client, page, cancel);
         _firstPage ??= (page, answer);
-        foreach (var core in answer.Replicas.Where(core => core.State != ReplicaState.Agrees))
+        lock (Reported) // Several tenants are searched at once.
         {
-            // A core without these events, such as a new one, matters only if the others could not confirm the result.
-            if (core.State == ReplicaState.Behind) _abstained[core.Id] = core;
-            else if (Reported.Add($"{core.Id} {core.State}")) Output.Notes(parse, [core]);
+            foreach (var core in answer.Replicas.Where(core => core.State != ReplicaState.Agrees))
+            {
+                // A core without these events, such as a new one, matters only if the others could not confirm the result.
+                if (core.State == ReplicaState.Behind) _abstained[core.Id] = core;
+                else if (Reported.Add($"{core.Id} {core.State}")) Output.Notes(parse, [core]);
+            }
+
+            if (answer.Json is null) ReportAbstentions();
         }
 
-        if (answer.Json is null) ReportAbstentions();
         if (answer.Json is null || answer.Scope == page.Scope) return answer;
 
         // This is the first page, or cores have failed or deleted events since then.

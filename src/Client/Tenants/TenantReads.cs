@@ -5,8 +5,8 @@ namespace Massif.Client;
 /// <summary>Reads the same thing in every tenant.</summary>
 public static class TenantReads
 {
-    // A core builds one response at a time for a client, so more would only wait there until they time out.
-    private const int MaxAtOnce = 4;
+    /// <summary>The most tenants that are read at a time. More would only wait at the cores until they time out.</summary>
+    public const int MaxAtOnce = 4;
 
     /// <summary>Returns views of a client for all tenants that its key may read, the default one first.</summary>
     public static IReadOnlyList<VotingClient> InAllTenants(this VotingClient client)

@@ -87,11 +87,14 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
-        var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
-        status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Retention = Retention(), Members = Members() };
-        status = status with { Runtime = Environment.Version.ToString() };
+        var status = await AskAnyTimeAsync(StatusOf, cancel);
+        status = status with { Archive = Archive(), Retention = Retention(), Members = Members() };
         return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
     }
+
+    /// <summary>Returns the status without the reports that visit the archives of all tenants.</summary>
+    internal ReplicaReport StatusOf(CoreHost host) =>
+        host.Status(Environment.ProcessId, version) with { ArchiveTrouble = ArchiveTrouble(), Runtime = Environment.Version.ToString() };
 
     /// <inheritdoc />
     public async Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel)

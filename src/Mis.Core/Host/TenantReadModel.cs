@@ -33,8 +33,7 @@ internal sealed class TenantReadModel(CoreReadModel replica, DomainTenant own) :
 
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
-        var whole = await replica.GetStatusAsync(cancel);
-        var report = await replica.AskAnyTimeAsync(host => TenantStatus.Of(whole, host, own), cancel);
+        var report = await replica.AskAnyTimeAsync(host => TenantStatus.Of(replica.StatusOf(host), host, own), cancel);
         return report with { Archive = replica.ArchiveOf(own), Retention = replica.RetentionOf(own), Time = DateTimeOffset.UtcNow };
     }
 

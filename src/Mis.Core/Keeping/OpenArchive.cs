@@ -11,6 +11,7 @@ public sealed class OpenArchive : IDisposable
 
     private readonly List<(EventArchive Archive, long Time)> _replaced = [];
     private volatile IReadOnlyList<TenantArchive> _latest = [];
+    private volatile Dictionary<ushort, TenantArchive> _byNumber = []; // Replaced, and never changed.
     private volatile bool _isOpen;
 
     /// <inheritdoc cref="ArchiveOptions.SegmentWorkers"/>
@@ -37,11 +38,18 @@ public sealed class OpenArchive : IDisposable
         _replaced.Clear();
     }
 
+    /// <summary>Returns one of <see cref="All"/> by the number of its tenant; null if there is none.</summary>
+    internal TenantArchive? Find(ushort tenant) => _isOpen ? FindLatest(tenant) : null;
+
+    /// <summary>Returns the same of <see cref="Latest"/>.</summary>
+    internal TenantArchive? FindLatest(ushort tenant) => _byNumber.GetValueOrDefault(tenant);
+
     /// <summary>Makes archives available in place of the earlier ones, and closes those of removed tenants.</summary>
     internal void Publish(IReadOnlyList<TenantArchive> archives, TimeProvider time)
     {
         var (before, staying) = (All, archives.ToDictionary(own => own.Tenant.Number, own => own.Archive));
         _latest = archives;
+        _byNumber = archives.ToDictionary(own => own.Tenant.Number);
         _isOpen = true;
         foreach (var own in before)
         {

@@ -16,14 +16,14 @@ internal sealed class TenantArchives(OpenArchive open, IReadOnlyList<DomainTenan
     public bool IsOpen => open.All.Count(IsPresent) == _expected;
 
     /// <summary>Returns the archive of a tenant, with the current write-offs; null while it is not open, or if it is removed.</summary>
-    public TenantArchive? Find(ushort tenant) => Find(own => own.Tenant.Number == tenant);
+    public TenantArchive? Find(ushort tenant) => IfPresent(open.Find(tenant));
 
     /// <inheritdoc cref="Find(ushort)"/>
-    public TenantArchive? Find(string tenant) => Find(own => own.Tenant.Name == tenant);
+    public TenantArchive? Find(string tenant) => IfPresent(open.All.FirstOrDefault(own => own.Tenant.Name == tenant));
 
-    private TenantArchive? Find(Func<TenantArchive, bool> isMeant)
+    private TenantArchive? IfPresent(TenantArchive? found)
     {
-        if (open.All.FirstOrDefault(isMeant) is not { } found || !IsPresent(found)) return null;
+        if (found is null || !IsPresent(found)) return null;
         found.ApplyWriteOffs();
         return found;
     }

@@ -148,7 +148,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Adds to a report what the archive of one tenant lacks.</summary>
     internal ArchiveReport Complete(ArchiveReport report, DomainTenant tenant)
     {
-        List<TenantArchive> own = [.. Open.Latest.Where(one => one.Tenant.Number == tenant.Number)];
+        List<TenantArchive> own = Open.FindLatest(tenant.Number) is { } latest ? [latest] : [];
         return new ArchiveSummary(own, Archives.Find(tenant.Number) is not null).Complete(report, heals: Healing is not null);
     }
 

@@ -15,6 +15,21 @@ public sealed class AllTenantsSearchTests
         Assert.Equal(7, answer.Read()!.Count);
     }
 
+    [Fact]
+    public async Task A_few_tenants_are_asked_at_once()
+    {
+        var (asked, response) = (0, new TaskCompletionSource<SearchAnswer>());
+        var search = new AllTenantsSearch([.. "abcdefghij".Select(name => $"{name}")], (_, _, _) =>
+        {
+            Interlocked.Increment(ref asked);
+            return response.Task;
+        });
+        var total = search.SearchAsync(new() { Kind = SearchKind.Count }, default);
+        Assert.Equal(TenantReads.MaxAtOnce, asked);
+        response.SetResult(new(JsonElement.Parse("""{"count":3}"""), new(1, 1), [], null));
+        Assert.Equal(30, (await total).Read()!.Count);
+    }
+
     [Theory]
     [InlineData(SearchKind.Count, """{"count":3}""")]
     [InlineData(SearchKind.Events, """{"events":[]}""")]
