@@ -181,8 +181,16 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
             return true;
         }
 
-        _scan.Read(block, Take, cancel, needs: new(Fields: null) { Wanted = field is null ? _window.Read : null });
+        _scan.Read(block, Take, cancel, needs: new(Fields: null) { Wanted = field is null ? Wanted : null });
         return sorted.ToList();
+
+        // The block is read in the order that decides ties, so once enough events are kept, further ones of the last time lose.
+        TimeBounds Wanted() => _window.Read().Intersect(sorted.WantedTimes switch
+        {
+            (> long.MinValue and < long.MaxValue and var first, _) => new(first + 1, long.MaxValue),
+            (_, > long.MinValue and < long.MaxValue and var last) => new(long.MinValue, last - 1),
+            _ => TimeBounds.All,
+        });
     }
 
     private SortedEvents NewSorted() => new(question.Limit, question.NewestFirst, ReserveMemory) { IsByTime = question.IsInTimeOrder };

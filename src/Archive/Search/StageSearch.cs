@@ -115,7 +115,8 @@ internal sealed class StageSearch
 
         bool TakeTable(ColumnTable table, IReadOnlyList<RowSet> rows)
         {
-            for (var shape = 0; shape < rows.Count && run.Bytes <= bytesMax; shape++) run.Add(table.Shapes[shape], rows[shape]);
+            for (var shape = 0; shape < rows.Count && run.Bytes <= bytesMax; shape++)
+                if (!rows[shape].IsEmpty) run.Add(table.Shapes[shape], rows[shape]);
             return run.Bytes <= bytesMax;
         }
 

@@ -39,11 +39,18 @@ internal sealed class TableScan
     /// <param name="places">Its batches; null if the question is about all their positions, and none has erased events.</param>
     public bool Select(List<(PlacedBatch Placed, int Number)>? places)
     {
-        _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until, _question.Clock))];
+        _rows = new RowSet[Table.Shapes.Count];
+        for (var shape = 0; shape < _rows.Length; shape++)
+        {
+            var mayPass = _filter is null || Table.MayPass(shape, _filter);
+            _rows[shape] = mayPass ? Table.Shapes[shape].Between(_question.Since, _question.Until, _question.Clock) : RowSet.None;
+            if (places is null) Narrow(shape); // At once, so that the objects of most shapes die young.
+        }
+
         if (places is not null) RemoveUnasked(places);
         if (Erased is not null) RemoveErased(places!, Erased);
         if (Erased is not null && _question.Expired is { IsEmpty: false } expired) RemoveExpired(places!, expired);
-        for (var shape = 0; shape < _rows.Length; shape++) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
+        for (var shape = 0; places is not null && shape < _rows.Length; shape++) Narrow(shape);
         return Array.Exists(_rows, rows => !rows.IsEmpty);
     }
 
@@ -53,6 +60,7 @@ internal sealed class TableScan
         var step = _question.Result == SearchResult.Times ? _question.Step : 0;
         for (var shape = 0; shape < _rows.Length; shape++)
         {
+            if (_rows[shape].IsEmpty) continue;
             Pace();
             if (takeValue is not null && Table.Shapes[shape].TryList(_rows[shape], fields, step, takeValue, _question.Clock)) continue;
             if (!Table.Shapes[shape].Group(_rows[shape], fields, step, take, _question.Clock)) return false;
@@ -85,7 +93,7 @@ internal sealed class TableScan
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void RemoveUnasked(List<(PlacedBatch Placed, int Number)> places)
     {
-        ulong[] firsts = [.. Table.Shapes.Select(shape => _question.FirstOf(Encoding.UTF8.GetString(shape.Channel)))];
+        var firsts = Array.ConvertAll(ReadChannels(), _question.FirstOf);
         ReadOnlySpan<long> order = Table.Order, rows = Table.Rows;
         foreach (var (placed, number) in places)
         {
@@ -108,7 +116,7 @@ internal sealed class TableScan
 
     private void RemoveExpired(List<(PlacedBatch Placed, int Number)> places, ExpiredRanges expired)
     {
-        string[] channels = [.. Table.Shapes.Select(shape => Encoding.UTF8.GetString(shape.Channel))];
+        var channels = ReadChannels();
         foreach (var (placed, number) in places)
         {
             for (var (i, end) = number < 0 ? (0, 0) : Table.EventsOf(number); i < end; i++)
@@ -118,6 +126,16 @@ internal sealed class TableScan
             }
         }
     }
+
+    private void Narrow(int shape)
+    {
+        if (!_rows[shape].IsEmpty) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
+        if (_rows[shape].IsEmpty) Table.Release(shape);
+    }
+
+    /// <summary>Returns the channel of each shape; any for one without selected rows.</summary>
+    private string[] ReadChannels() =>
+        [.. _rows.Select((rows, shape) => rows.IsEmpty ? "" : Encoding.UTF8.GetString(Table.Shapes[shape].Channel))];
 
     private void Pace()
     {

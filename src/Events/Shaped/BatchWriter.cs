@@ -14,7 +14,7 @@ internal sealed class BatchWriter
     private Run[] _runs = [];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public ReadOnlySpan<byte> Write(ColumnTable table, List<ShapeRows> shapes, (int First, int End) events)
+    public ReadOnlySpan<byte> Write(ColumnTable table, ShapeList shapes, (int First, int End) events)
     {
         var count = events.End - events.First;
         ByteReader.Require(count is > 0 and <= BatchBuilder.EventsMax);
@@ -53,7 +53,7 @@ internal sealed class BatchWriter
 
     // The rows that a shape has in one batch are consecutive.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Restore(List<ShapeRows> shapes, ReadOnlySpan<long> order, ReadOnlySpan<long> rows)
+    private void Restore(ShapeList shapes, ReadOnlySpan<long> order, ReadOnlySpan<long> rows)
     {
         var runs = PaddedBuffer.Resize(ref _runs, shapes.Count);
         var events = PaddedBuffer.Resize(ref _events, order.Length);

@@ -11,30 +11,41 @@ public sealed class ColumnFilter
 
     private readonly Action<ShapeRows, RowSet> _narrow;
 
-    private ColumnFilter(FieldSet reads, Action<ShapeRows, RowSet> narrow) => (Reads, _narrow) = (reads, narrow);
+    private ColumnFilter(FieldSet reads, Action<ShapeRows, RowSet> narrow, OutlineTest? mayPass = null) =>
+        (Reads, _narrow, MayPass) = (reads, narrow, mayPass ?? (static (in _) => true));
+
+    internal delegate bool OutlineTest(in ShapeOutline outline);
 
     /// <summary>Gets the fields that it reads.</summary>
     public FieldSet Reads { get; }
+
+    /// <summary>Gets a test that is false only if no row of a shape passes.</summary>
+    internal OutlineTest MayPass { get; }
 
     /// <summary>Returns the filter for a test that reads only some fields.</summary>
     public static ColumnFilter Of(FieldSet reads, EventTest test) => new(reads, (shape, rows) => shape.Keep(rows, reads, test));
 
     /// <summary>Returns the filter for a test that reads only the header, without the error of the time.</summary>
-    public static ColumnFilter OfHeader(EventTest test) => new(FieldSet.None, (shape, rows) =>
-    {
-        if (!test(shape.Template.Header)) rows.Clear();
-    });
+    public static ColumnFilter OfHeader(EventTest test) => new(
+        FieldSet.None,
+        (shape, rows) =>
+        {
+            if (!test(shape.Template.Header)) rows.Clear();
+        },
+        (in outline) => test(outline.Header));
 
     /// <summary>Returns the filter for rows in which any of the <see cref="EventValues"/> passes a test.</summary>
     public static ColumnFilter InAnyValue(ValueNeedles needles, ValueTest test) =>
         new(EventValues.Reads, new AnyValueFilter(needles.Texts.Count > AlternativesMax ? new([], false) : needles, test).Narrow);
 
     /// <summary>Returns the filter for rows with a label whose name passes a test.</summary>
-    public static ColumnFilter OfLabelNames(Func<ReadOnlySpan<byte>, bool> isWanted) =>
-        new(FieldSet.Of(EventField.Attributes), (shape, rows) =>
+    public static ColumnFilter OfLabelNames(Func<ReadOnlySpan<byte>, bool> isWanted) => new(
+        FieldSet.Of(EventField.Attributes),
+        (shape, rows) =>
         {
             if (!shape.LabelNames.Any(name => isWanted(name))) rows.Clear();
-        });
+        },
+        (in outline) => outline.HasLabel(isWanted));
 
     /// <summary>Returns the filter for rows whose <see cref="EventView.OwnTime"/> is within bounds.</summary>
     public static ColumnFilter OfOwnTime(TimeBounds times) =>
@@ -46,15 +57,19 @@ public sealed class ColumnFilter
         (shape, rows) => rows.KeepBetween(shape.Columns[Template.ObservedColumn], times.First, times.Last));
 
     /// <summary>Returns the filter for rows that pass all of some.</summary>
-    public static ColumnFilter All(ColumnFilter[] parts) => new(FieldSet.Union(parts.Select(part => part.Reads)), (shape, rows) =>
-    {
-        foreach (var part in parts) part.Narrow(shape, rows);
-    });
+    public static ColumnFilter All(ColumnFilter[] parts) => new(
+        FieldSet.Union(parts.Select(part => part.Reads)),
+        (shape, rows) =>
+        {
+            foreach (var part in parts) part.Narrow(shape, rows);
+        },
+        (in outline) => !AnyGives(false, parts, outline));
 
     /// <summary>Returns the filter for rows that pass any of some.</summary>
-    public static ColumnFilter Any(ColumnFilter[] parts) =>
-        new(FieldSet.Union(parts.Select(part =>
-            part.Reads)), (shape, rows) => rows.KeepAny(parts, (part, some) => part.Narrow(shape, some)));
+    public static ColumnFilter Any(ColumnFilter[] parts) => new(
+        FieldSet.Union(parts.Select(part => part.Reads)),
+        (shape, rows) => rows.KeepAny(parts, (part, some) => part.Narrow(shape, some)),
+        (in outline) => AnyGives(true, parts, outline));
 
     /// <summary>Returns the filter for the other rows.</summary>
     public ColumnFilter Negate() => new(Reads, (shape, rows) =>
@@ -73,32 +88,62 @@ public sealed class ColumnFilter
     /// <summary>States that an event passes exactly if it has its one field.</summary>
     public ColumnFilter IfPresent() => WithShortcut(1, (_, _, _) => true);
 
-    /// <summary>States that an address in its one field passes exactly if it is in one of some ranges.</summary>
-    public ColumnFilter InNetworks(IEnumerable<(IpAddress First, IpAddress Last)> networks)
-    {
-        var (ranges, lowest, highest) = (new List<(long, long)>(), IpAddress.FromIPv4(0).Value, IpAddress.FromIPv4(uint.MaxValue).Value);
-        foreach (var (first, last) in networks)
-        {
-            if (first.Value <= highest && last.Value >= lowest)
-                ranges.Add(((uint)UInt128.Max(first.Value, lowest), (uint)UInt128.Min(last.Value, highest)));
-        }
+    /// <summary>States that an event passes only if it has its one field.</summary>
+    public ColumnFilter OnlyIfPresent() => WithShortcut(1, (_, _, _) => false);
 
-        return InRanges([.. ranges]);
+    /// <summary>States that another filter is the same, unless its one label is an array.</summary>
+    public ColumnFilter UnlessArray(ColumnFilter other) => WithShortcut(1, (shape, span, rows) =>
+    {
+        if (shape.PatternOf(span) is not { Text: [], Pieces: [{ Column: var column }] } || MayHaveArrays(column)) return false;
+        other.Narrow(shape, rows);
+        return true;
+    });
+
+    /// <summary>States that an address in its one field passes exactly if it is in one of some ranges.</summary>
+    public ColumnFilter InNetworks(IEnumerable<(IpAddress First, IpAddress Last)> networks) => InRanges(IPv4RangesOf(networks));
+
+    /// <summary>States which values of its one label can pass, among those that are only a number or an IPv4 address.</summary>
+    /// <param name="numbers">For each number, its digits with a given number of decimal places; null if it has more.</param>
+    /// <param name="networks">The ranges of the addresses.</param>
+    public ColumnFilter Among(IReadOnlyList<Func<int, long?>> numbers, IReadOnlyList<(IpAddress First, IpAddress Last)> networks)
+    {
+        var addresses = IPv4RangesOf(networks);
+        return WithShortcut(numbers.Count + addresses.Length, (shape, span, rows) =>
+        {
+            var (kind, _, number) = shape.Template.Slots[span.Start];
+            var column = shape.Columns[number];
+            if (kind == SlotKind.Number) KeepInRanges(shape, column, RangesAt(0), rows);
+            if (kind == SlotKind.Number || column is not { StemCount: <= AlternativesMax, Bounds.Min: >= 0 }) return false;
+            rows.KeepAny(Enumerable.Range(0, column.StemCount), (code, some) =>
+            {
+                var ranges = column.Stems[code] is not { Length: 0, Notation: var notation } ? null : notation.Kind switch
+                {
+                    NotationKind.Integer => RangesAt(0),
+                    NotationKind.Decimal => RangesAt(notation.Width),
+                    NotationKind.Address when column.Bounds.Max <= uint.MaxValue => addresses,
+                    _ => null,
+                };
+                if (ranges is not null) KeepInRanges(shape, column, ranges, some);
+                if (column.StemCount > 1 && !some.IsEmpty) some.KeepBetween(column.Load().Codes, code, code);
+            });
+            return false;
+        });
+
+        (long, long)[] RangesAt(int places)
+        {
+            var ranges = new List<(long, long)>();
+            foreach (var digitsAt in numbers)
+                if (digitsAt(places) is { } digits) ranges.Add((digits, digits));
+            return [.. ranges];
+        }
     }
 
     /// <summary>States that an integer in its one field passes exactly if it is in one of some ranges.</summary>
     public ColumnFilter InRanges(params (long Least, long Most)[] ranges) => WithShortcut(ranges.Length, (shape, span, rows) =>
     {
         var (kind, _, number) = shape.Template.Slots[span.Start];
-        var column = shape.Columns[number];
         if (kind is SlotKind.LongAddress or SlotKind.Text) return false;
-        rows.KeepAny(ranges, (range, some) =>
-        {
-            var isAbsent = range.Least == range.Most && column is { IsConstant: false, StemCount: 1 }
-                && column.Stems[0].Notation.Kind == NotationKind.Address && !shape.Table.MayHave(AddressFilter.KeyOf(range.Least));
-            if (isAbsent) some.Clear();
-            else some.KeepBetween(column, range.Least, range.Most);
-        });
+        KeepInRanges(shape, shape.Columns[number], ranges, rows);
         return true;
     });
 
@@ -143,18 +188,52 @@ public sealed class ColumnFilter
         });
     }
 
+    private static bool AnyGives(bool verdict, ColumnFilter[] parts, in ShapeOutline outline)
+    {
+        foreach (var part in parts)
+            if (part.MayPass(outline) == verdict) return true;
+        return false;
+    }
+
+    private static (long, long)[] IPv4RangesOf(IEnumerable<(IpAddress First, IpAddress Last)> networks)
+    {
+        var (ranges, lowest, highest) = (new List<(long, long)>(), IpAddress.FromIPv4(0).Value, IpAddress.FromIPv4(uint.MaxValue).Value);
+        foreach (var (first, last) in networks)
+        {
+            if (first.Value <= highest && last.Value >= lowest)
+                ranges.Add(((uint)UInt128.Max(first.Value, lowest), (uint)UInt128.Min(last.Value, highest)));
+        }
+
+        return [.. ranges];
+    }
+
+    private static void KeepInRanges(ShapeRows shape, Column column, (long Least, long Most)[] ranges, RowSet rows) =>
+        rows.KeepAny(ranges, (range, some) =>
+        {
+            var isAbsent = range.Least == range.Most && column is { IsConstant: false, StemCount: 1 }
+                && column.Stems[0].Notation.Kind == NotationKind.Address && !shape.Table.MayHave(AddressFilter.KeyOf(range.Least));
+            if (isAbsent) some.Clear();
+            else some.KeepBetween(column, range.Least, range.Most);
+        });
+
+    private static bool MayHaveArrays(Column column)
+    {
+        foreach (var stem in column.Stems)
+            if (column.TextOf(stem) is [(byte)'[', ..]) return true;
+        return false;
+    }
+
     /// <summary>Returns whether a column has no arrays, and only numbers that parsing their text would give.</summary>
     private static bool IsParsable(Column column)
     {
         foreach (var stem in column.Stems)
         {
-            if (column.TextOf(stem) is [(byte)'[', ..]) return false;
             if (stem.Notation.Kind is NotationKind.Integer or NotationKind.Decimal
                 && column.Bounds is not ( >= 0, < 100_000_000_000_000_000))
                 return false;
         }
 
-        return true;
+        return !MayHaveArrays(column);
     }
 
     private static void KeepEqual(Column column, byte[] text, RowSet rows, Arena arena)
@@ -174,12 +253,18 @@ public sealed class ColumnFilter
     }
 
     /// <summary>Adds a step for a stored field or label, which returns whether it has decided all rows.</summary>
-    private ColumnFilter WithShortcut(int alternatives, Func<ShapeRows, FieldSpan, RowSet, bool> tryNarrow) =>
-        alternatives > AlternativesMax || Reads is not (([< EventField.Channel or EventField.Original], []) or ([], [_])) ? this
-        : new(Reads, (shape, rows) =>
-        {
-            if ((Reads.Labels is [var label] ? shape.Template.Find(label) : shape.Template.Find(Reads.Fields[0])) is not { } span)
-                rows.Clear();
-            else if (!tryNarrow(shape, span, rows)) Narrow(shape, rows);
-        });
+    private ColumnFilter WithShortcut(int alternatives, Func<ShapeRows, FieldSpan, RowSet, bool> tryNarrow)
+    {
+        if (Reads is not (([< EventField.Channel or EventField.Original], []) or ([], [_]))) return this;
+        var label = Reads.Labels is [var only] ? only : null;
+        Func<ReadOnlySpan<byte>, bool> isLabel = name => name.SequenceEqual(label);
+        return new(
+            Reads,
+            (shape, rows) =>
+            {
+                if ((label is null ? shape.Template.Find(Reads.Fields[0]) : shape.Template.Find(label)) is not { } span) rows.Clear();
+                else if (alternatives > AlternativesMax || !tryNarrow(shape, span, rows)) Narrow(shape, rows);
+            },
+            (in outline) => label is null ? outline.Header.Has(Reads.Fields[0]) : outline.HasLabel(isLabel));
+    }
 }

@@ -11,14 +11,18 @@ public sealed class ColumnTable
     public const int Padding = PaddedBuffer.Padding;
 
     private readonly PaddedBuffer _texts = new(), _numbers = new();
-    private readonly List<ShapeRows> _shapes = [];
+    private readonly ShapeList _shapes;
     private readonly Arena _kept = new();
     private readonly ByteSet _headers = new();
     private readonly Dictionary<int, ArraySegment<byte>> _parts = [];
     private Func<int, ArraySegment<byte>>? _readPart;
     private ArraySegment<long> _order, _rows, _batchEnds;
     private (int First, int Count) _filter;
+    private ArraySegment<byte> _directory;
     private BatchWriter? _writer;
+
+    /// <summary>Creates an empty table.</summary>
+    public ColumnTable() => _shapes = new(BuildShape);
 
     /// <summary>Gets the events by shape.</summary>
     public IReadOnlyList<ShapeRows> Shapes => _shapes;
@@ -56,24 +60,30 @@ public sealed class ColumnTable
     /// </summary>
     public bool TryLoad(ReadOnlySpan<byte> packed, int unpackedLength) => Measure(packed, unpackedLength) == unpackedLength;
 
-    /// <summary>Opens a segment of <see cref="SegmentBuilder"/>. Its parts are read when they are first needed.</summary>
+    /// <summary>Opens a segment of <see cref="SegmentBuilder"/>. Its shapes and parts are read when they are first needed.</summary>
     /// <exception cref="FormatException">It is malformed. Every later call can throw this too.</exception>
     public void Open(ArraySegment<byte> directory, Func<int, ArraySegment<byte>> readPart)
     {
-        var (reader, integers) = (new ByteReader(directory), new Integers(Temporary, allowsPlanes: true));
+        var reader = new ByteReader(_directory = directory);
         Begin(reader.Count(SegmentBuilder.EventsLimit), readPart);
-        for (var (left, cells, width) = (Events, 0L, 0); left > 0; left -= _shapes[^1].Count)
+        for (var (left, cells, width) = (Events, 0L, 0); left > 0; left -= _shapes.RowsOf(_shapes.Count - 1))
         {
-            var (rows, template) = (reader.Count(left), new Template(ref reader));
-            Require(rows > 0 && (cells += (long)rows * template.Columns) <= SegmentBuilder.CellsLimit);
-            Require((width += template.Columns) <= SegmentBuilder.ColumnsLimit);
-            var columns = new Column[template.Columns];
-            foreach (ref var column in columns.AsSpan()) column = ReadColumn(ref reader, rows, integers);
-            _shapes.Add(new(this, template, columns, rows, _headers.Add(template.HeaderBytes)));
+            var (rows, outline, known) = (reader.Count(left), new ShapeOutline(ref reader, out var columns), _headers.Count);
+            Require(rows > 0 && (cells += (long)rows * columns) <= SegmentBuilder.CellsLimit);
+            Require((width += columns) <= SegmentBuilder.ColumnsLimit);
+            Require(_headers.Add(outline.Header.HeaderBytes) < known || EventFormat.ValidateHeader(outline.Header.HeaderBytes) is null);
+            for (; columns > 0; columns--) StoredColumn.Read(ref reader, rows, out _);
+            _shapes.Add(outline, rows);
         }
 
         _filter = (reader.Count(), reader.Count());
     }
+
+    /// <summary>Returns false if no row of a shape can pass a filter. That is much faster than to get the shape.</summary>
+    public bool MayPass(int shape, ColumnFilter filter) => _shapes.OutlineOf(shape) is not { } outline || filter.MayPass(outline);
+
+    /// <summary>Frees the memory of a shape that is unlikely to be needed again.</summary>
+    public void Release(int shape) => _shapes.Release(shape);
 
     /// <summary>Returns the events of a batch as numbers in the original order.</summary>
     public (int First, int End) EventsOf(int batch) => ((int)LoadOrder()._batchEnds[batch], (int)_batchEnds[batch + 1]);
@@ -96,7 +106,7 @@ public sealed class ColumnTable
         try
         {
             Load(new(texts.Contents), new(numbers.Contents), events, limit, ShapedFormat.WidthMax);
-            var (length, hasInternal) = (Measure(), _shapes.Exists(shape => ColumnFormat.IsInternal(shape.Template.HeaderBytes)));
+            var (length, hasInternal) = (Measure(), _shapes.Any(shape => ColumnFormat.IsInternal(shape.Template.HeaderBytes)));
             return length <= limit && packed[ColumnFormat.HasInternalAt] == (hasInternal ? 1 : 0) ? (int)length : null;
         }
         catch (FormatException)
@@ -110,7 +120,7 @@ public sealed class ColumnTable
         Begin(events, null);
         var integers = new Integers(Temporary, allowsPlanes: false);
         integers.Read(ref numbers, _order = _kept.Rent(events));
-        for (var left = events; left > 0; left -= _shapes[^1].Count)
+        for (var left = events; left > 0; left -= _shapes.RowsOf(_shapes.Count - 1))
         {
             // Every token and slot takes a byte of each event, which bounds the work by the length of the batch.
             var (rows, template) = (texts.Count(left), new Template(ref texts));
@@ -143,24 +153,32 @@ public sealed class ColumnTable
         return part;
     }
 
-    private Column ReadColumn(ref ByteReader reader, int rows, Integers integers)
+    private ShapeRows BuildShape(ShapeOutline outline, int rows)
     {
-        var (stems, min) = (reader.Count(rows), reader.Varint());
-        var column = new Column(rows, stems) { Bounds = (min, min + reader.Varint()) };
-        var (length, part) = (reader.Count(), reader.Count());
-        if (part == SegmentBuilder.OrderPart) column.StemBytes = reader.Take(length);
-        else (column.FetchStems, column.DotsMax) = (StemsAt(part, reader.Count(), length), reader.Count());
-        if (!column.IsConstant) column.FetchRows = RowsAt(reader.Count(), reader.Count(), integers);
+        var reader = new ByteReader(_directory[(outline.At - _directory.Offset)..]);
+        var template = new Template(ref reader);
+        var columns = new Column[template.Columns];
+        foreach (ref var column in columns.AsSpan()) column = ReadColumn(ref reader, rows);
+        return new(this, template, columns, rows, _headers.Add(template.HeaderBytes));
+    }
+
+    private Column ReadColumn(ref ByteReader reader, int rows)
+    {
+        StoredColumn.Read(ref reader, rows, out var stored);
+        var column = new Column(rows, stored.Stems) { Bounds = (stored.Min, stored.Max) };
+        if (stored.StemsPart == SegmentBuilder.OrderPart) column.StemBytes = new(reader.Bytes, stored.StemsAt, stored.StemsLength);
+        else (column.FetchStems, column.DotsMax) = (StemsAt(stored.StemsPart, stored.StemsAt, stored.StemsLength), stored.DotsMax);
+        if (!column.IsConstant) column.FetchRows = RowsAt(stored.RowsPart, stored.RowsAt);
         return column;
     }
 
     private Func<ArraySegment<byte>> StemsAt(int part, int at, int length) => () => Part(part).Slice(at, length);
 
-    private Action<Column> RowsAt(int part, int at, Integers integers) => column =>
+    private Action<Column> RowsAt(int part, int at) => column =>
     {
         Pace?.Invoke();
         var reader = new ByteReader(Part(part)[at..]);
-        column.ReadRows(ref reader, integers, _kept);
+        column.ReadRows(ref reader, new(Temporary, allowsPlanes: true), _kept);
         LoadedBytes += sizeof(long) * (column.Codes.Length + column.Numbers.Length);
     };
 
@@ -180,7 +198,7 @@ public sealed class ColumnTable
         Span<long> order = _order, rows = _rows = _kept.Rent(Events), next = _kept.Filled(_shapes.Count, 0);
         Require(Integers.BoundsOf(order) is ( >= 0, var max) && max < next.Length);
         for (var i = 0; i < order.Length; i++) rows[i] = next[(int)order[i]]++;
-        for (var shape = 0; shape < next.Length; shape++) Require(next[shape] == _shapes[shape].Count);
+        for (var shape = 0; shape < next.Length; shape++) Require(next[shape] == _shapes.RowsOf(shape));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -198,5 +216,22 @@ public sealed class ColumnTable
         }
 
         return length + (headers.Count * EventFormat.HeaderLength);
+    }
+
+    /// <summary>A column in the directory of a segment.</summary>
+    private struct StoredColumn
+    {
+        public int Stems, StemsLength, StemsPart, StemsAt, DotsMax, RowsPart, RowsAt;
+        public long Min, Max;
+
+        public static void Read(ref ByteReader reader, int rows, out StoredColumn column)
+        {
+            column = default;
+            (column.Stems, column.Min) = (reader.Count(rows), reader.Varint());
+            (column.Max, column.StemsLength, column.StemsPart) = (column.Min + reader.Varint(), reader.Count(), reader.Count());
+            if (column.StemsPart == SegmentBuilder.OrderPart) column.StemsAt = reader.Skip(column.StemsLength);
+            else (column.StemsAt, column.DotsMax) = (reader.Count(), reader.Count());
+            if (column.Stems != 1 || column.Min != column.Max) (column.RowsPart, column.RowsAt) = (reader.Count(), reader.Count());
+        }
     }
 }

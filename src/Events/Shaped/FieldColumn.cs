@@ -11,12 +11,14 @@ public sealed class FieldColumn
     private readonly int[] _ends = [];
     private readonly Column? _numbers;
     private readonly SlotKind _kind;
+    private readonly bool _isLabel;
 
-    private FieldColumn(byte[] buffer, TextPattern text)
+    private FieldColumn(byte[] buffer, TextPattern text, bool isLabel)
     {
         foreach (var piece in text.Pieces) piece.Column.Load();
         _buffer = buffer;
         _text = text;
+        _isLabel = isLabel;
         _ends = new int[text.Pieces.Length];
     }
 
@@ -35,11 +37,16 @@ public sealed class FieldColumn
         if (spans.OfType<FieldSpan>().ToList() is not [var span]) return null;
 
         var kind = FieldNames.KindOf(span.Field);
-        if (kind is FieldKind.Text or FieldKind.Attributes && shape.PatternOf(span) is { } text) return new(shape.Table.Buffer, text);
+        if (kind is FieldKind.Text or FieldKind.Attributes && shape.PatternOf(span) is { } text)
+            return new(shape.Table.Buffer, text, isLabel: kind == FieldKind.Attributes);
         if (kind is not (FieldKind.Address or FieldKind.Number or FieldKind.Attributes)) return null;
         var slot = template.Slots[span.Start];
         return slot.Kind == SlotKind.LongAddress ? null : new(shape.Table.Buffer, shape.Columns[slot.Column], slot.Kind);
     }
+
+    /// <summary>Returns the reader of its numbers; null unless it is a number field or a label with one column.</summary>
+    internal PlainNumbers? AsNumbers() => _text is null ? _kind == SlotKind.Address ? null : new(_numbers!, _kind)
+        : _isLabel && _text is { Text: [], Pieces: [var piece] } ? new(piece.Column, SlotKind.Text) : null;
 
     /// <summary>Returns the text in a row, with addresses and integers in their usual form, until the table is used again.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

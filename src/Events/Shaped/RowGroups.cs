@@ -6,6 +6,8 @@ namespace Massif.Events.Shaped;
 /// <remarks>It borrows memory of the table, so groups must be disposed of in the reverse order of their creation.</remarks>
 public readonly ref struct RowGroups
 {
+    private const int MaxRunsPerRow = 4;
+
     private readonly ShapeRows _shape;
     private readonly Arena.Scope _scope;
     private readonly Projection _projection;
@@ -55,6 +57,36 @@ public readonly ref struct RowGroups
 
     /// <summary>Divides the groups by further fields.</summary>
     public RowGroups Divide(FieldSet fields) => new(_shape, _shape.Table.Temporary.Enter(), _rows, _numbers, Count, fields);
+
+    /// <summary>Emits the plain numbers in one field or label, and divides the groups by it with only the other rows.</summary>
+    public RowGroups DivideWithoutNumbers(FieldSet field, TakeNumbers take)
+    {
+        if (FieldColumn.Of(_shape, field)?.AsNumbers() is not { MaxPlaces: >= 0 } column) return Divide(field);
+        var (arena, kinds) = (_shape.Table.Temporary, column.MaxPlaces + 1);
+        if ((long)Count * kinds > MaxRunsPerRow * _rows.Length) return Divide(field);
+
+        // A counting sort by group and decimal places. The last run has the other rows.
+        var scope = arena.Enter();
+        var others = Count * kinds;
+        Span<long> runs = arena.Rent(_rows.Length), values = arena.Rent(_rows.Length), sorted = arena.Rent(_rows.Length);
+        var ends = arena.Filled(others + 2, 0);
+        for (var i = 0; i < runs.Length; i++)
+        {
+            var places = column.Read((int)_rows[i], out values[i]);
+            if (places < 0) values[i] = i;
+            ends[1 + (int)(runs[i] = places < 0 ? others : (_numbers[i] * kinds) + places)]++;
+        }
+
+        for (var run = 1; run < ends.Length; run++) ends[run] += ends[run - 1];
+        for (var i = 0; i < runs.Length; i++) sorted[(int)ends[(int)runs[i]]++] = values[i];
+        var start = 0;
+        for (var run = 0; run < others; start = (int)ends[run++])
+            if (ends[run] > start) take(run / kinds, sorted[start..(int)ends[run]], run % kinds);
+
+        var rest = sorted[start..];
+        for (var i = 0; i < rest.Length; i++) (runs[i], values[i]) = (_numbers[(int)rest[i]], _rows[(int)rest[i]]);
+        return new(_shape, scope, values[..rest.Length], runs[..rest.Length], Count, field);
+    }
 
     /// <summary>Returns the memory to the table.</summary>
     public void Dispose() => _scope.Dispose();

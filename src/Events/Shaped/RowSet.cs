@@ -19,14 +19,20 @@ public sealed class RowSet
 
     private RowSet(ulong[] words) => _words = words;
 
+    /// <summary>Gets the set without rows of any shape. It never changes.</summary>
+    public static RowSet None { get; } = new([]);
+
     /// <summary>Gets whether it has no row.</summary>
     public bool IsEmpty => !_words.AsSpan().ContainsAnyExcept(0UL);
 
     /// <summary>Returns whether it has a row.</summary>
-    public bool Has(int row) => (_words[row >> 6] >> row & 1) != 0;
+    public bool Has(int row) => (uint)(row >> 6) < (uint)_words.Length && (_words[row >> 6] >> row & 1) != 0;
 
     /// <summary>Removes a row.</summary>
-    public void Remove(int row) => _words[row >> 6] &= ~(1UL << row);
+    public void Remove(int row)
+    {
+        if ((uint)(row >> 6) < (uint)_words.Length) _words[row >> 6] &= ~(1UL << row);
+    }
 
     /// <summary>Returns the number of its rows.</summary>
     public int Count()

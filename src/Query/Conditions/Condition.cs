@@ -333,7 +333,7 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
     public override ColumnFilter OnColumns() => (ColumnFilter.Of(field.Reads, Holds), field) switch
     {
         (var filter, { IsLabel: false, Kind: FieldKind.Text }) => test.AddShortcutsTo(filter),
-        (var filter, { IsLabel: true, Sources: null }) when test.Texts is { } texts => filter.EqualTo(texts),
+        (var filter, { IsLabel: true, Sources: null }) => test.AddLabelShortcutsTo(filter).OnlyIfPresent(),
         (var filter, _) => filter,
     };
 

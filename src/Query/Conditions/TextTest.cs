@@ -40,6 +40,10 @@ internal abstract class TextTest
         return filter.Containing(Needles, ignoresCase: true, NeedlesSuffice);
     }
 
+    /// <summary>Returns the same for a label, which can also be a number or an address.</summary>
+    public virtual ColumnFilter AddLabelShortcutsTo(ColumnFilter filter) =>
+        Texts is { } texts ? filter.EqualTo(texts) : filter.UnlessArray(AddShortcutsTo(filter));
+
     /// <summary>Adds the cost of a pattern to a budget.</summary>
     /// <exception cref="PredicateException">The sum is above its limit.</exception>
     protected static void Charge(PatternBudget budget, Token pattern, long bytes, long stepsPerByte = 0)

@@ -19,6 +19,8 @@ internal sealed class AnyItem(TextTest test) : TextTest
 
     public override IReadOnlyList<byte[]>? Texts => test.Texts;
 
+    public override ColumnFilter AddLabelShortcutsTo(ColumnFilter filter) => test.AddLabelShortcutsTo(filter);
+
     /// <summary>Returns whether a label can pass a test without containing its needles, because of escapes or an exponent.</summary>
     public static bool HidesNeedles(ReadOnlySpan<byte> text)
     {
@@ -199,6 +201,24 @@ internal sealed class IsValue : TextTest
         _numbers.Count + _booleans.Count + _networks.Count == 0 && _ipv4 is null ? _texts.Texts : null;
 
     public override long Steps(int length) => base.Steps(length) + (2 * _texts.Steps(length));
+
+    // Needles do not help, because a number has other spellings.
+    public override ColumnFilter AddLabelShortcutsTo(ColumnFilter filter)
+    {
+        if (Texts is { } texts) return filter.EqualTo(texts);
+        var (numbers, networks) = (new List<Func<int, long?>>(), new List<(IpAddress, IpAddress)>());
+        foreach (var text in _texts.Texts)
+        {
+            if (ExactNumber.Parse(text, out var number) == NumberForm.Exact) numbers.Add(places => DigitsOf(number, places));
+            else if (TokenValues.TryNetwork(Encoding.UTF8.GetString(text), out var network)) networks.Add(network);
+        }
+
+        return filter.Among(numbers, networks);
+
+        static long? DigitsOf(ExactNumber number, int places) => number.Exponent + places < 0
+            ? null
+            : long.CreateSaturating(new ExactNumber(number.Mantissa, number.Exponent + places).Floor());
+    }
 
     /// <summary>Returns whether a field holds versions, where 1.1 is not 1.10.</summary>
     public static bool IsVersion(string name) =>

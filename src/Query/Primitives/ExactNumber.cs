@@ -145,6 +145,7 @@ internal readonly struct ExactNumber(BigInteger mantissa, int exponent = 0)
     /// <summary>Returns the shortest JSON number, with an exponent only in place of more than 30 zeros.</summary>
     public override string ToString()
     {
+        if (Exponent == 0 && Mantissa.GetBitLength() < 64) return ((long)Mantissa).ToString(CultureInfo.InvariantCulture);
         var all = BigInteger.Abs(Mantissa).ToString(CultureInfo.InvariantCulture);
         var (sign, digits) = (Sign < 0 ? "-" : "", Sign == 0 ? all : all.TrimEnd('0'));
         var whole = all.Length + Exponent;

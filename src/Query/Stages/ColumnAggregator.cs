@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -14,7 +15,7 @@ namespace Massif.Query.Stages;
 internal sealed class ColumnAggregator
 {
     private const int TargetsMax = 64 * 1024; // Arrays can put each row in a thousand groups.
-    private const int ValuesPerPace = 16;
+    private const int ValuesPerPace = 16, MinKeysFromColumns = 8;
     private const int HashesPerBatch = 64; // Large sets are not in the processor's cache, and it can fetch many places at a time.
 
     private readonly GroupedRows _groups;
@@ -23,10 +24,13 @@ internal sealed class ColumnAggregator
     private readonly List<(int Slot, EventInput Read, FieldSet? Fields)> _shared = [];
     private readonly List<DirectInput> _direct = [];
     private readonly FieldSet _sharedFields;
-    private readonly List<AggregateState[]> _targets = [];
+    private readonly List<(int Slot, ColumnFilter Filter)> _filters;
+    private readonly FieldSet[]? _keyFields; // Null unless the keys are fields, and all that the stages need of a row.
+    private readonly ArrayBufferWriter<byte> _key = new();
+    private readonly List<int> _targets = [];
     private readonly List<int> _targetStarts = []; // For each combination from the first one, and after the last.
     private readonly (DistinctState State, ulong Hash)[] _hashes = new (DistinctState, ulong)[HashesPerBatch];
-    private int _first, _hashCount;
+    private int _first, _hashCount, _passed;
 
     /// <summary>Prepares for the first stage of a run that has no events in its rows.</summary>
     /// <param name="scope">The stages.</param>
@@ -36,7 +40,8 @@ internal sealed class ColumnAggregator
     public ColumnAggregator(StageScope scope, GroupedRows groups, StageRow row, Action pass)
     {
         (_groups, _row, _pass) = (groups, row, pass);
-        foreach (var input in scope.Inputs)
+        _filters = scope.LeadingFilters.ConvertAll(test => (test.Slot, test.Condition.OnColumns()));
+        foreach (var input in scope.Inputs.Where(input => !_filters.Exists(test => test.Slot == input.Slot)))
         {
             int[] states = [.. groups.Inputs.Index().Where(one => one.Item.InputSlot == input.Slot).Select(one => one.Index)];
             if (states is [] || scope.InputUses.Contains(input.Slot)) _shared.Add(input);
@@ -44,13 +49,25 @@ internal sealed class ColumnAggregator
         }
 
         _sharedFields = FieldSet.Union(_shared.Select(input => input.Fields!));
+        var keys = Array.ConvertAll(groups.Keys, slot => _shared.Find(input => input.Slot == slot).Fields ?? FieldSet.None);
+        var onlyGroups = scope.Phases[0].Steps.Length == _filters.Count + scope.RequiredSlots.Count(groups.Keys.Contains)
+            && groups.Inputs.All(one => one.IsConstant || _direct.Exists(input => input.Slot == one.InputSlot));
+        if (onlyGroups && keys is not [] && Array.TrueForAll(keys, key => key.Fields.Count + key.Labels.Count == 1)) _keyFields = keys;
     }
 
-    /// <summary>Adds some rows of a shape. It stops once the collector is overfull.</summary>
+    /// <summary>Adds some rows of a shape, and may remove some from the set. It stops once the collector is overfull.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ShapeRows shape, RowSet rows)
     {
+        foreach (var (slot, filter) in _filters)
+        {
+            filter.Narrow(shape, rows);
+            _row.Slots[slot] = FieldValue.Of(true);
+        }
+
+        if (rows.IsEmpty) return;
         using var combinations = shape.Divide(rows, _sharedFields);
+        var keys = _keyFields is null || combinations.Count < MinKeysFromColumns ? null : ColumnKeys.Of(shape, _keyFields, _key);
         foreach (var input in _direct) _row.Slots[input.Slot] = default; // Aggregates skip null.
         for (var next = 0; next < combinations.Count && !_groups.IsOverfull;)
         {
@@ -58,9 +75,9 @@ internal sealed class ColumnAggregator
             _targets.Clear();
             _targetStarts.Clear();
             _targetStarts.Add(0);
-            for (; next < combinations.Count && _targets.Count < TargetsMax; next++)
+            for (; next < combinations.Count && _targets.Count < TargetsMax && !_groups.IsOverfull; next++)
             {
-                if (combinations.SizeOf(next) > 0) Pass(combinations.Read(next), combinations.SizeOf(next));
+                if (combinations.SizeOf(next) > 0) Pass(combinations, next, keys);
                 _targetStarts.Add(_targets.Count);
             }
 
@@ -72,21 +89,33 @@ internal sealed class ColumnAggregator
         _row.Repeats = 1;
     }
 
-    private void Pass(in EventView view, int repeats)
+    private void Pass(in RowGroups combinations, int combination, ColumnKeys? keys)
     {
-        foreach (var (slot, read, _) in _shared) _row.Slots[slot] = read(view, default);
-        _row.Repeats = repeats;
+        _row.Repeats = combinations.SizeOf(combination);
         _groups.Found = _direct is [] ? null : _targets;
-        _pass();
+        if (keys is not null && keys.Read(combinations.RowOf(combination)) is [_, ..] key)
+        {
+            if (++_passed % ValuesPerPace == 0) _row.Pace();
+            _groups.Add(key, _row);
+        }
+        else
+        {
+            var view = combinations.Read(combination);
+            foreach (var (slot, read, _) in _shared) _row.Slots[slot] = read(view, default);
+            _pass();
+        }
+
         _groups.Found = null;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddValues(ShapeRows shape, in RowGroups combinations, DirectInput input)
     {
-        var onlyCountsDistinct = Array.TrueForAll(input.States, state => _targets[0][state] is DistinctState);
+        var onlyCountsDistinct = Array.TrueForAll(input.States, state => _groups.StateOf(0, state) is DistinctState);
         var texts = onlyCountsDistinct ? FieldColumn.Of(shape, input.Fields) : null;
-        using var values = combinations.Divide(input.Fields);
+        using var values = Array.TrueForAll(input.States, state => _groups.StateOf(0, state) is INumberState)
+            ? combinations.DivideWithoutNumbers(input.Fields, (group, digits, places) => AddNumbers(input, group, digits, places))
+            : combinations.Divide(input.Fields);
         for (var (group, added) = (0, 0); group < values.Count; group++)
         {
             if (values.SizeOf(group) == 0 || TargetsOf(values.ParentOf(group)) is not [_, ..] targets) continue;
@@ -100,15 +129,25 @@ internal sealed class ColumnAggregator
             if (texts is not null && texts.Read(values.RowOf(group)) is not [(byte)'[', ..] and var text && Ascii.IsValid(text))
             {
                 var hash = DistinctState.HashOfAscii(text);
-                foreach (var states in targets)
-                    foreach (var state in input.States) AddHash((DistinctState)states[state], hash);
+                foreach (var target in targets)
+                    foreach (var state in input.States) AddHash((DistinctState)_groups.StateOf(target, state), hash);
                 continue;
             }
 
             var value = input.Read(values.Read(group), default);
             _row.Repeats = values.SizeOf(group);
-            foreach (var states in targets)
-                foreach (var state in input.States) _groups.Add(states, state, value, _row);
+            foreach (var target in targets)
+                foreach (var state in input.States) _groups.Add(target, state, value, _row);
+        }
+    }
+
+    private void AddNumbers(DirectInput input, int combination, ReadOnlySpan<long> digits, int places)
+    {
+        foreach (var target in TargetsOf(combination))
+        {
+            if (_groups.IsOverfull) return;
+            _row.Pace();
+            foreach (var state in input.States) _groups.Add(target, state, digits, places);
         }
     }
 
@@ -126,7 +165,7 @@ internal sealed class ColumnAggregator
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ReadOnlySpan<AggregateState[]> TargetsOf(int combination) =>
+    private ReadOnlySpan<int> TargetsOf(int combination) =>
         combination - _first is >= 0 and var at && at + 1 < _targetStarts.Count
             ? CollectionsMarshal.AsSpan(_targets)[_targetStarts[at].._targetStarts[at + 1]]
             : [];

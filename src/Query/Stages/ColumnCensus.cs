@@ -16,7 +16,7 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
     private const int RowsMin = 16; // To prepare each column of a shape costs more than to restore fewer events.
 
     private ColumnTable _table = new();
-    private SampledShape[] _shapes = [];
+    private SampledShape?[] _shapes = [];
     private ulong[] _draws = [];
 
     private delegate void TakeEqual(in EventView view, Sighting seen);
@@ -25,8 +25,8 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
     public void Count(ColumnTable table, IReadOnlyList<RowSet> rows)
     {
         _table = table;
-        _shapes = [.. table.Shapes.Zip(rows, (shape, selected) => new SampledShape(shape, selected))];
-        foreach (var shape in _shapes.Where(shape => shape.IsCounted))
+        _shapes = [.. rows.Select((selected, shape) => selected.IsEmpty ? null : new SampledShape(table.Shapes[shape], selected))];
+        foreach (var shape in _shapes.OfType<SampledShape>().Where(shape => shape.IsCounted))
         {
             if (!census.IsSecondPass) CountFields(shape);
             CountLabels(shape);
@@ -49,7 +49,7 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
         for (var i = 0; i < order.Length; i++)
         {
             var (shape, row) = (_shapes[order[i]], (int)rows[i]);
-            if (!shape.Selected.Has(row)) continue;
+            if (shape is null || !shape.Selected.Has(row)) continue;
             var draw = draws[i];
             if (shape.Rows.MillisecondsLate(row, cutoff) is > 0 and var late) census.AddLate(late, new(Count: 1, draw));
             if (shape.IsCounted && !shape.MayEnterSample(draw)) continue;

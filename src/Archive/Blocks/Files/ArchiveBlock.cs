@@ -158,8 +158,12 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         return bytes;
     }
 
-    private static TimeBounds OwnTimesIn(ColumnTable table) =>
-        table.Shapes.Aggregate(TimeBounds.None, (all, shape) => all.Union(shape.OwnTimes));
+    private static TimeBounds OwnTimesIn(ColumnTable table)
+    {
+        var times = TimeBounds.None;
+        for (var shape = 0; shape < table.Shapes.Count; table.Release(shape++)) times = times.Union(table.Shapes[shape].OwnTimes);
+        return times;
+    }
 
     private TimeBounds ScanOwnTimes()
     {

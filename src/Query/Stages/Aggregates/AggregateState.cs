@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Numerics;
 
 namespace Massif.Query.Stages;
 
@@ -20,9 +21,30 @@ internal abstract class AggregateState
     public abstract void Merge(ref BinaryFormReader reader);
 
     protected static ExactNumber Times(ExactNumber number, int repeats) => repeats == 1 ? number : number * new ExactNumber(repeats);
+
+    protected static ExactNumber SumOf(ReadOnlySpan<long> digits, int places)
+    {
+        var (high, low) = (0L, 0L); // Neither half can overflow.
+        foreach (var number in digits) (high, low) = (high + (number >> 32), low + (uint)number);
+        return new(high == 0 ? low : ((BigInteger)high << 32) + low, -places);
+    }
+
+    protected static (long Least, long Greatest) BoundsOf(ReadOnlySpan<long> digits)
+    {
+        var (least, greatest) = (long.MaxValue, long.MinValue);
+        foreach (var number in digits) (least, greatest) = (Math.Min(least, number), Math.Max(greatest, number));
+        return (least, greatest);
+    }
 }
 
-internal sealed class CountState : AggregateState
+/// <summary>A state that takes the numbers of a column at once, with the same result as their values one by one.</summary>
+internal interface INumberState
+{
+    /// <summary>Adds at least one number. All have the same decimal places, and are given without their point.</summary>
+    void Add(ReadOnlySpan<long> digits, int places);
+}
+
+internal sealed class CountState : AggregateState, INumberState
 {
     public long Count { get; private set; }
 
@@ -32,12 +54,14 @@ internal sealed class CountState : AggregateState
         return true;
     }
 
+    public void Add(ReadOnlySpan<long> digits, int places) => Count += digits.Length;
+
     public override void Write(IBufferWriter<byte> destination) => destination.WriteInt64(Count);
 
     public override void Merge(ref BinaryFormReader reader) => Count += reader.ReadInt64();
 }
 
-internal sealed class SumState : AggregateState
+internal sealed class SumState : AggregateState, INumberState
 {
     private ExactNumber _sum;
     private long _count;
@@ -56,6 +80,12 @@ internal sealed class SumState : AggregateState
         return true;
     }
 
+    public void Add(ReadOnlySpan<long> digits, int places)
+    {
+        _sum += SumOf(digits, places);
+        _count += digits.Length;
+    }
+
     public override void Write(IBufferWriter<byte> destination)
     {
         _sum.Write(destination);
@@ -70,7 +100,7 @@ internal sealed class SumState : AggregateState
 }
 
 /// <summary>The variance of a sample. The sums are exact, so subtracting them loses no digits.</summary>
-internal sealed class VarianceState : AggregateState
+internal sealed class VarianceState : AggregateState, INumberState
 {
     private ExactNumber _sum, _squares;
     private long _count;
@@ -88,6 +118,20 @@ internal sealed class VarianceState : AggregateState
         _squares += Times(number * number, repeats);
         _count += repeats;
         return true;
+    }
+
+    public void Add(ReadOnlySpan<long> digits, int places)
+    {
+        var (high, low) = (UInt128.Zero, UInt128.Zero); // Neither half can overflow.
+        foreach (var number in digits)
+        {
+            high += (ulong)Math.BigMul(number, number, out var rest);
+            low += (ulong)rest;
+        }
+
+        _sum += SumOf(digits, places);
+        _squares += new ExactNumber(((BigInteger)high << 64) + low, -2 * places);
+        _count += digits.Length;
     }
 
     public override void Write(IBufferWriter<byte> destination)

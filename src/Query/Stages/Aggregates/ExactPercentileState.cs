@@ -1,9 +1,10 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace Massif.Query.Stages;
 
 /// <summary>Keeps the numbers themselves while they are few, and a <see cref="PercentileState"/> for the case that more follow.</summary>
-internal sealed class ExactPercentileState : AggregateState
+internal sealed class ExactPercentileState : AggregateState, INumberState
 {
     private const int MaxValues = 1_000, ValueBytes = 48;
 
@@ -28,6 +29,19 @@ internal sealed class ExactPercentileState : AggregateState
     {
         if (_values is not null && value.AsNumber(out var number) == NumberForm.Exact) Count(number, repeats);
         return _histogram.Add(value, time, repeats);
+    }
+
+    public void Add(ReadOnlySpan<long> digits, int places)
+    {
+        var counts = new Dictionary<long, int>();
+        for (var i = 0; _values is not null && i < digits.Length; i++)
+        {
+            CollectionsMarshal.GetValueRefOrAddDefault(counts, digits[i], out _)++;
+            if (counts.Count > MaxValues) _values = null;
+        }
+
+        if (_values is null) _histogram.Add(digits, places);
+        else foreach (var (number, count) in counts) Add(FieldValue.Of(new ExactNumber(number, -places)), 0, count);
     }
 
     public override void Write(IBufferWriter<byte> destination)

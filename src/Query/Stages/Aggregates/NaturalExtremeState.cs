@@ -1,9 +1,10 @@
 using System.Buffers;
+using System.Globalization;
 
 namespace Massif.Query.Stages;
 
 /// <summary>The least or greatest value as it was written. Of several kinds of values, only the one that sorts first counts.</summary>
-internal sealed class NaturalExtremeState(Collation collation, bool isGreatest) : AggregateState
+internal sealed class NaturalExtremeState(Collation collation, bool isGreatest) : AggregateState, INumberState
 {
     private OrderKind _kind;
     private long _ofKind, _heaviest;
@@ -22,6 +23,13 @@ internal sealed class NaturalExtremeState(Collation collation, bool isGreatest) 
         if (!isOrdinary) _heaviest = Math.Max(_heaviest, value.Weight);
         Offer(value, repeats);
         return true;
+    }
+
+    public void Add(ReadOnlySpan<long> digits, int places)
+    {
+        var (least, greatest) = BoundsOf(digits);
+        var best = (isGreatest ? greatest : least).ToString($"D{places + 1}", CultureInfo.InvariantCulture);
+        Offer(FieldValue.InferScalar(places == 0 ? best : best.Insert(best.Length - places, ".")), digits.Length);
     }
 
     public override void Write(IBufferWriter<byte> destination)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace Massif.Query.Stages;
 
@@ -37,10 +38,26 @@ internal sealed class PercentileState : AggregateState
         var scaled = new ExactNumber(number.Mantissa, number.Exponent + 2 - magnitude);
         var digits = (int)scaled.Round(0).Floor();
         _isRounded = _isRounded || scaled.CompareTo(new(digits)) != 0;
-        if (Math.Abs(digits) == Decade) (digits, magnitude) = (digits / 10, magnitude + 1);
         Widen(number, number);
-        Count(((long)(digits + (number.Sign * (magnitude - LeastMagnitude) * Decade)) << CountBits) + repeats);
+        Count(digits, magnitude, repeats);
         return true;
+    }
+
+    /// <inheritdoc cref="INumberState.Add"/>
+    /// <remarks>It has no such interface, because counting the distinct values first is faster if they are few.</remarks>
+    public void Add(ReadOnlySpan<long> digits, int places)
+    {
+        var (least, greatest) = BoundsOf(digits);
+        Widen(new(least, -places), new(greatest, -places));
+        foreach (var number in digits)
+        {
+            var (size, unit, magnitude) = (number < 0 ? 0 - (ulong)number : (ulong)number, 1UL, 2 - places);
+            for (; size is > 0 and < Decade / 10; magnitude--) size *= 10;
+            for (var rest = size; rest >= Decade; rest /= 10) (unit, magnitude) = (unit * 10, magnitude + 1);
+            var rounded = (size + (unit / 2)) / unit;
+            _isRounded |= rounded * unit != size;
+            Count(Math.Sign(number) * (int)rounded, magnitude, 1);
+        }
     }
 
     public override void Write(IBufferWriter<byte> destination)
@@ -70,12 +87,19 @@ internal sealed class PercentileState : AggregateState
         if (_count == 0 || greatest.CompareTo(_greatest) > 0) _greatest = greatest;
     }
 
+    /// <summary>Counts a number that was rounded to three digits.</summary>
+    private void Count(int digits, int magnitude, int repeats)
+    {
+        if (Math.Abs(digits) == Decade) (digits, magnitude) = (digits / 10, magnitude + 1);
+        Count(((long)(digits + (Math.Sign(digits) * (magnitude - LeastMagnitude) * Decade)) << CountBits) + repeats);
+    }
+
     private void Count(long bucket)
     {
         var (key, count) = (bucket >> CountBits, bucket & CountMask);
         if (_isCoarse && Math.Abs(key % Decade) is >= 200 and var digits) // To the middle of three, or of seven from 503.
             key += Math.Sign(key) * (digits < 503 ? 1 - ((digits - 200) % 3) : 3 - ((digits - 503) % 7));
-        var at = ~_buckets.BinarySearch(key << CountBits); // No bucket has a count of 0.
+        var at = ~CollectionsMarshal.AsSpan(_buckets).BinarySearch(key << CountBits); // No bucket has a count of 0.
         if (at < _buckets.Count && _buckets[at] >> CountBits == key) _buckets[at] += count;
         else _buckets.Insert(at, (key << CountBits) + count);
         _count += count;

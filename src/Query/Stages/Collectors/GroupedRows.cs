@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Massif.Query.Stages;
 
@@ -8,6 +9,9 @@ internal sealed record AggregateInput(Func<AggregateState> Create, Formula Argum
 {
     /// <summary>Gets whether the state takes the number of a row for its time, as for <c>first</c> and <c>last</c>.</summary>
     public bool IsByRow { get; init; }
+
+    /// <summary>Gets whether the argument is the same for all rows, as in <c>count()</c>.</summary>
+    public bool IsConstant { get; init; }
 
     /// <summary>Gets the slot of the input that is the whole argument; null for any other argument.</summary>
     public int? InputSlot { get; init; }
@@ -29,20 +33,25 @@ internal class GroupedRows(Grouping grouping) : RowCollector
 {
     public const int GroupsPerRowMax = 1_000;
 
-    private readonly Dictionary<byte[], AggregateState[]> _groups = new(new KeyComparer());
+    private readonly GroupKeys _keys = new();
+    private readonly List<AggregateState> _states = []; // Those of each group in turn.
     private readonly ArrayBufferWriter<byte> _key = new();
     private readonly FieldValue[] _arguments = new FieldValue[grouping.Inputs.Length];
     private readonly FieldValue[]?[] _items = new FieldValue[grouping.Keys.Length][];
 
     public IReadOnlyList<AggregateInput> Inputs => grouping.Inputs;
 
-    /// <summary>Gets the states of <c>dc</c> in all groups.</summary>
-    public IEnumerable<DistinctState> DistinctStates => _groups.Values
-        .TakeWhile(states => Array.Exists(states, state => state is DistinctState)) // All groups have the same kinds of states.
-        .SelectMany(states => states.OfType<DistinctState>());
+    public int[] Keys => grouping.Keys;
 
-    /// <summary>Gets or sets a list that receives the states of each group to which a row is added.</summary>
-    public List<AggregateState[]>? Found { get; set; }
+    /// <summary>Gets the states of <c>dc</c> in all groups.</summary>
+    public IEnumerable<DistinctState> DistinctStates => // All groups have the same kinds of states.
+        _states.Take(_arguments.Length).Any(state => state is DistinctState) ? _states.OfType<DistinctState>() : [];
+
+    /// <summary>Gets or sets a list that receives the number of each group to which a row is added.</summary>
+    public List<int>? Found { get; set; }
+
+    /// <summary>Returns one of the states of a group.</summary>
+    public AggregateState StateOf(int group, int number) => _states[(group * _arguments.Length) + number];
 
     public override FieldValue[]? Add(StageRow row)
     {
@@ -65,14 +74,32 @@ internal class GroupedRows(Grouping grouping) : RowCollector
         return null;
     }
 
+    /// <summary>Adds a row to the group with a key, but only to the states with a constant argument.</summary>
+    public void Add(ReadOnlySpan<byte> key, StageRow row)
+    {
+        var group = Find(key);
+        Found?.Add(group);
+        for (var i = 0; i < _arguments.Length; i++)
+            if (grouping.Inputs[i] is { IsConstant: true } input) Add(group, i, input.Argument(row), row);
+    }
+
     /// <summary>Adds an argument to one of the states of a group.</summary>
-    public void Add(AggregateState[] states, int number, in FieldValue argument, StageRow row)
+    public void Add(int group, int number, in FieldValue argument, StageRow row)
     {
         if (argument.IsNull) return;
-        var (state, time) = (states[number], row.Slots[grouping.TimeSlot].Integer);
+        var (state, time) = (StateOf(group, number), row.Slots[grouping.TimeSlot].Integer);
         Weight -= state.Weight;
         foreach (ref readonly var item in argument.Type == FieldType.Array ? argument.Items : new ReadOnlySpan<FieldValue>(in argument))
             if (!state.Add(item, time, row.Repeats)) row.Omit(grouping.Inputs[number].Refused);
+        Weight += state.Weight;
+    }
+
+    /// <inheritdoc cref="INumberState.Add"/>
+    public void Add(int group, int number, ReadOnlySpan<long> digits, int places)
+    {
+        var state = StateOf(group, number);
+        Weight -= state.Weight;
+        ((INumberState)state).Add(digits, places);
         Weight += state.Weight;
     }
 
@@ -86,10 +113,12 @@ internal class GroupedRows(Grouping grouping) : RowCollector
 
     public override void Write(IBufferWriter<byte> destination, bool isCanonical)
     {
-        foreach (var (key, states) in Entries(_groups, isCanonical))
+        var sorted = isCanonical ? _keys.Sorted() : null;
+        for (var i = 0; i < _keys.Count; i++)
         {
-            destination.WriteBytes(key);
-            foreach (var state in states)
+            var group = sorted?[i] ?? i;
+            destination.WriteBytes(_keys[group]);
+            foreach (var state in StatesOf(group))
             {
                 if (isCanonical) state.WriteCanonical(destination);
                 else state.Write(destination);
@@ -101,7 +130,7 @@ internal class GroupedRows(Grouping grouping) : RowCollector
     {
         while (!reader.AtEnd)
         {
-            foreach (var state in Find(reader.ReadBytes()))
+            foreach (var state in StatesOf(Find(reader.ReadBytes())))
             {
                 Weight -= state.Weight;
                 state.Merge(ref reader);
@@ -113,12 +142,12 @@ internal class GroupedRows(Grouping grouping) : RowCollector
     public override bool Drain(StageRow row, Action next)
     {
         if (grouping.Keys is []) Find([]); // A count of no events is a row with 0.
-        foreach (var (key, states) in _groups)
+        for (var group = 0; group < _keys.Count; group++)
         {
             Array.Clear(row.Slots);
-            var reader = new BinaryFormReader(key);
+            var reader = new BinaryFormReader(_keys[group]);
             foreach (var slot in grouping.Keys) row.Slots[slot] = FieldValue.Read(ref reader);
-            foreach (var output in grouping.Outputs) row.Slots[output.Slot] = output.Result(states[output.State], row);
+            foreach (var output in grouping.Outputs) row.Slots[output.Slot] = output.Result(StateOf(group, output.State), row);
             next();
         }
 
@@ -143,18 +172,28 @@ internal class GroupedRows(Grouping grouping) : RowCollector
         return _key.WrittenSpan;
     }
 
-    private void Add(AggregateState[] states, StageRow row)
+    private ReadOnlySpan<AggregateState> StatesOf(int group) =>
+        CollectionsMarshal.AsSpan(_states).Slice(group * _arguments.Length, _arguments.Length);
+
+    private void Add(int group, StageRow row)
     {
-        Found?.Add(states);
-        for (var i = 0; i < states.Length; i++) Add(states, i, _arguments[i], row);
+        Found?.Add(group);
+        for (var i = 0; i < _arguments.Length; i++) Add(group, i, _arguments[i], row);
     }
 
-    private AggregateState[] Find(ReadOnlySpan<byte> key)
+    private int Find(ReadOnlySpan<byte> key)
     {
-        var lookup = _groups.GetAlternateLookup<ReadOnlySpan<byte>>();
-        if (lookup.TryGetValue(key, out var states)) return states;
-        states = Array.ConvertAll(grouping.Inputs, input => input.Create());
-        Weight += 112 + key.Length + states.Sum(state => state.Weight);
-        return lookup[key] = states;
+        var known = _keys.Count;
+        var group = _keys.Add(key);
+        if (group < known) return group;
+        Weight += 112 + key.Length;
+        foreach (var input in grouping.Inputs)
+        {
+            var state = input.Create();
+            _states.Add(state);
+            Weight += state.Weight;
+        }
+
+        return group;
     }
 }

@@ -102,6 +102,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         {
             var reason = scope.Omission($"Rows without {name}, which {title} left out");
             scope.Steps.Add(row => !row.Slots[slot].IsNull || row.Omit(reason).IsTrue);
+            if (scope.Phases is []) scope.RequiredSlots.Add(slot);
         }
     }
 
@@ -258,7 +259,11 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         void Add<T>(Func<T> create, Func<T, StageRow, FieldValue> result)
             where T : AggregateState
         {
-            var added = new AggregateInput(create, values, scope.Omission(NotNumbers())) { IsByRow = function is "first" or "last" };
+            var added = new AggregateInput(create, values, scope.Omission(NotNumbers()))
+            {
+                IsByRow = function is "first" or "last",
+                IsConstant = argument is null,
+            };
             if (isInput && ReferenceEquals(values, argument!.Of))
             {
                 added = added with { InputSlot = argument.Slot };

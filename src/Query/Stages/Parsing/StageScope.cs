@@ -73,6 +73,12 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets the steps since the last collector.</summary>
     public List<Predicate<StageRow>> Steps { get; } = [];
 
+    /// <summary>Gets the first steps of all, as far as they are filters on events, with the slot of each one's result.</summary>
+    public List<(int Slot, Condition Condition)> LeadingFilters { get; } = [];
+
+    /// <summary>Gets, for each step of the first phase that only drops the rows without a value, the slot of that.</summary>
+    public List<int> RequiredSlots { get; } = [];
+
     public List<StageColumn> Columns { get; private set; } = [];
 
     public RowOrder Order { get; set; } = RowOrder.NewestFirst;

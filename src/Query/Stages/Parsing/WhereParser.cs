@@ -34,7 +34,9 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         scope.Conditions.Add(filter.Tree);
         scope.Fields.AddRange(filter.Fields);
         scope.Lists.AddRange(filter.Lists);
-        var test = scope.TestOf((filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter).Condition, start);
+        var bound = (filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter).Condition;
+        var test = scope.TestOf(bound, start);
+        if (scope.Phases is [] && scope.Steps.Count == scope.LeadingFilters.Count) scope.LeadingFilters.Add((scope.Inputs[^1].Slot, bound));
         scope.Steps.Add(row => test.Of(row).IsTrue);
     }
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 using System.Text;
 using System.Text.Json;
 using Massif.Events;
@@ -25,6 +26,9 @@ internal readonly struct FieldValue
 {
     /// <summary>The size of the structure.</summary>
     public const int Bytes = 48;
+
+    /// <summary>The bytes that are written before the text of a value: its type and length.</summary>
+    public const int HeadBytes = 1 + sizeof(int);
 
     private readonly object? _content;
 
@@ -138,6 +142,15 @@ internal readonly struct FieldValue
                 return new(FieldType.Number, EventText.Decode(digits), 0, ExactNumber.ParseResult(digits));
             case var type: return new(type, reader.ReadText());
         }
+    }
+
+    /// <summary>Writes what a number, an address or a text with these bytes would, and returns the length.</summary>
+    public static int Write(FieldType type, ReadOnlySpan<byte> text, Span<byte> destination)
+    {
+        destination[0] = (byte)type;
+        BinaryPrimitives.WriteInt32LittleEndian(destination[1..], text.Length);
+        text.CopyTo(destination[HeadBytes..]);
+        return HeadBytes + text.Length;
     }
 
     /// <summary>Writes bytes that are equal exactly if two values belong to one group.</summary>
