@@ -12,13 +12,13 @@ internal sealed class FieldCounter
     private readonly FieldCensus _census;
     private readonly ColumnCensus _columns;
     private readonly FeedPlace? _before;
-    private readonly ISearchTurn? _turn;
+    private readonly SearchQuestion _question;
     private bool _isReserved;
 
     /// <summary>Prepares one pass over the events after a place, or over all for null.</summary>
-    public FieldCounter(BlockScan scan, FieldCensus census, FeedPlace? before, ISearchTurn? turn)
+    public FieldCounter(BlockScan scan, SearchQuestion question, FieldCensus census, FeedPlace? before)
     {
-        (_scan, _census, _before, _turn) = (scan, census, before, turn);
+        (_scan, _question, _census, _before) = (scan, question, census, before);
         _columns = new(census, ReserveIfLarge);
     }
 
@@ -26,9 +26,15 @@ internal sealed class FieldCounter
     /// <exception cref="IOException">The disk cannot be read, or the block is damaged.</exception>
     public void Add(ArchiveBlock block, CancellationToken cancel)
     {
-        var takesAll = _before is not { } before || block.Head.First > before.Position;
-        var needs = takesAll ? new Needs(Fields: null) { TakeTable = TakeTable, TakeBatch = TakeBatch } : default;
-        _scan.Read(block, TakeEvent, cancel, needs: needs);
+        var scan = _scan;
+        if (_before is { Position: var position } && block.Head.First <= position)
+        {
+            // Only the batch in which the sample begins needs the place of each event.
+            new BlockScan([], _question.Between(position, position)).Read(block, TakeEvent, cancel);
+            scan = new([], _question.Between(position + 1, _question.Last));
+        }
+
+        scan.Read(block, TakeEvent, cancel, needs: new(Fields: null) { TakeTable = TakeTable, TakeBatch = TakeBatch });
     }
 
     private bool TakeEvent(in EventView view, in PlacedBatch batch, int index)
@@ -50,7 +56,7 @@ internal sealed class FieldCounter
     private void ReserveIfLarge()
     {
         if (_isReserved || !_census.IsLarge) return;
-        _turn?.ReserveMemory();
+        _question.Turn?.ReserveMemory();
         _isReserved = true;
     }
 }

@@ -33,7 +33,7 @@ internal static class FieldSearch
     /// <summary>Makes one pass over the events after a place.</summary>
     private static void Count(BlockScan scan, SearchQuestion question, FieldCensus census, FeedPlace? before, CancellationToken cancel)
     {
-        var counter = new FieldCounter(scan, census, before, question.Turn);
+        var counter = new FieldCounter(scan, question, census, before);
         foreach (var block in scan.Blocks.Where(block => block.Head.Last >= (before?.Position ?? 0))) counter.Add(block, cancel);
     }
 

@@ -187,7 +187,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         // The block is read in the order that decides ties, so once enough events are kept, further ones of the last time lose.
         TimeBounds Wanted() => _window.Read().Intersect(sorted.WantedTimes switch
         {
-            (> long.MinValue and < long.MaxValue and var first, _) => new(first + 1, long.MaxValue),
+            ( > long.MinValue and < long.MaxValue and var first, _) => new(first + 1, long.MaxValue),
             (_, > long.MinValue and < long.MaxValue and var last) => new(long.MinValue, last - 1),
             _ => TimeBounds.All,
         });

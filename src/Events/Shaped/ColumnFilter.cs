@@ -240,14 +240,15 @@ public sealed class ColumnFilter
     {
         using var scope = arena.Enter();
         Span<long> wanted = arena.Filled(column.StemCount, 1), shown = arena.Filled(column.StemCount, 0); // No number passes these.
-        var isPossible = false;
+        var (possible, last) = (0, 0);
         for (var code = 0; code < wanted.Length; code++)
         {
             if (!Stem.TryMatch(column.BytesOf(column.Stems[code]), text, out var number)) continue;
-            (wanted[code], shown[code], isPossible) = (number, column.Stems[code].Notation.ShownBits, true);
+            (wanted[code], shown[code], possible, last) = (number, column.Stems[code].Notation.ShownBits, possible + 1, code);
         }
 
-        if (!isPossible) rows.Clear();
+        if (possible == 1 && column.StemCount > 1) rows.KeepBetween(column.Load().Codes, last, last); // It compares vectors.
+        if (possible == 0) rows.Clear();
         else if (shown is [-1]) rows.KeepBetween(column, wanted[0], wanted[0]);
         else rows.KeepEqual(column.Load(), wanted, shown, arena);
     }

@@ -86,6 +86,7 @@ internal sealed record FeedIndex(
 
         var cursor = new FeedCursor();
         var position = Files.Count > 0 ? Math.Max(from, Files[low].First) : Next;
+        position = Math.Max(position, LastRecent(record => record.Last < position || !hasReached(record.Entries[0].Head.Time))?.First ?? 0);
         while (position < Next)
         {
             var record = Find(position, cursor);
@@ -96,17 +97,22 @@ internal sealed record FeedIndex(
         return position;
     }
 
-    private FeedRecord? FindRecent(ulong position)
+    private FeedRecord? FindRecent(ulong position) =>
+        LastRecent(record => record.First <= position) is { } found && position <= found.Last ? found : null;
+
+    /// <summary>Returns the last of the leading <see cref="Recent"/> records that pass a test; null if the first one fails.</summary>
+    private FeedRecord? LastRecent(Func<FeedRecord, bool> isBefore)
     {
+        if (Recent.Count == 0 || !isBefore(Recent[0])) return null;
         var (low, high) = (0, Recent.Count - 1);
         while (low < high)
         {
             var middle = (low + high + 1) / 2;
-            if (Recent[middle].First <= position) low = middle;
+            if (isBefore(Recent[middle])) low = middle;
             else high = middle - 1;
         }
 
-        return position <= Recent[low].Last ? Recent[low] : null;
+        return Recent[low];
     }
 
     /// <summary>Reads a record and moves the address behind it. Returns null at the end of its file.</summary>

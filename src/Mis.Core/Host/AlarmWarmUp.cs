@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Massif.Archive;
+using Massif.Archive.Search;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
@@ -41,7 +42,7 @@ public static partial class AlarmWarmUp
     // A core that has just started needs its processors to catch up.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
-    /// <summary>Runs the warm-up in the background, a few seconds from now. It does not keep the process alive.</summary>
+    /// <summary>Runs this warm-up and that of searches in the background, a few seconds from now. The process may end first.</summary>
     public static void Schedule(DomainDescription domain, ILogger logger) => _ = RunLaterAsync(domain, logger);
 
     /// <summary>Raises the alarms, and returns the scratch applications.</summary>
@@ -77,6 +78,7 @@ public static partial class AlarmWarmUp
         {
             await Task.Delay(Delay, TimeProvider.System);
             await LowPriority.RunAsync("warm-up", () => Run(domain));
+            await LowPriority.RunAsync("warm-up", () => SearchWarmUp.Run());
         }
         catch (Exception failure)
         {
@@ -109,6 +111,6 @@ public static partial class AlarmWarmUp
         return builder.Build();
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "the warm-up failed, so the first alarm will be slower: {Cause}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "the warm-up failed, so the first alarm or search will be slower: {Cause}")]
     private static partial void LogFailed(ILogger logger, string cause);
 }

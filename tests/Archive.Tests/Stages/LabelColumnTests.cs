@@ -110,6 +110,20 @@ public sealed class LabelColumnTests(LabelColumnTests.Archives archives) : IClas
         Assert.Contains("\"next\"", archives.AssertSame("page", question), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(200)]
+    [InlineData(300)]
+    [InlineData(1_000)]
+    public void A_sample_that_begins_within_a_block_has_the_same_fields(int size)
+    {
+        var question = archives.Rows.All("labels.few != 9", limit: 5) with { Result = SearchResult.Fields, Sample = size };
+        Assert.Contains(Invariant($"\"count\":{size},"), archives.AssertSame("fields", question), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_search_of_the_warm_up_finds_events() =>
+        Assert.All(SearchWarmUp.Run(), response => Assert.Matches(@"198\.18\.|""count(\(\))?"":[1-9]", response));
+
     private static string Login(string user, int i) =>
         Invariant($"<38>Nov 20 12:29:0{i % 3} web1 sshd[7]: Failed password for {user} from 10.0.0.{i % 9} port {i % 7} ssh2");
 

@@ -1,10 +1,13 @@
+using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+
 namespace Massif.Query.Stages;
 
 /// <summary>Numbers the keys of groups in the order of their first appearance, without an object for each. Not thread-safe.</summary>
 /// <remarks>The keys can fill the memory limit of a search, so they are in chunks that are never copied.</remarks>
 internal sealed class GroupKeys
 {
-    private const int FirstChunk = 256, MaxChunk = 256 * 1024;
+    private const int FirstChunk = 256, MaxChunk = 256 * 1024, FewGroups = 16 * 1024;
     private const int MaxSortedWords = 6, MinSortedByWords = 8;
 
     private readonly List<byte[]> _chunks = [new byte[FirstChunk]];
@@ -14,7 +17,14 @@ internal sealed class GroupKeys
 
     public int Count { get; private set; }
 
-    public ReadOnlySpan<byte> this[int number] => _chunks[_entries[number].Chunk].AsSpan(_entries[number].At, _entries[number].Length);
+    /// <summary>Gets the length of all keys together.</summary>
+    public int Bytes { get; private set; }
+
+    public ReadOnlySpan<byte> this[int number]
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => _chunks[_entries[number].Chunk].AsSpan(_entries[number].At, _entries[number].Length);
+    }
 
     /// <summary>Returns the number of a key. A new one is added, and gets the previous <see cref="Count"/>.</summary>
     public int Add(ReadOnlySpan<byte> key)
@@ -34,6 +44,7 @@ internal sealed class GroupKeys
         key.CopyTo(_chunks[^1].AsSpan(_used));
         _entries[Count] = new(_chunks.Count - 1, _used, key.Length);
         _used += key.Length;
+        Bytes += key.Length;
         slots[at] = ((ulong)hash << 32) | (uint)++Count;
         if (Count == _entries.Length) Grow();
         return Count - 1;
@@ -68,6 +79,7 @@ internal sealed class GroupKeys
 
     private static ulong WordOf(ReadOnlySpan<byte> key, int start)
     {
+        if (start + sizeof(ulong) <= key.Length) return BinaryPrimitives.ReadUInt64BigEndian(key[start..]);
         var word = 0UL;
         for (var at = start; at < start + sizeof(ulong); at++) word = (word << 8) | (at < key.Length ? key[at] : 0UL);
         return word;
@@ -75,7 +87,7 @@ internal sealed class GroupKeys
 
     private void Grow()
     {
-        Array.Resize(ref _entries, 2 * _entries.Length);
+        Array.Resize(ref _entries, (Count < FewGroups ? 4 : 2) * Count);
         var slots = new ulong[2 * _entries.Length];
         foreach (var slot in _slots)
         {

@@ -113,6 +113,7 @@ internal class GroupedRows(Grouping grouping) : RowCollector
 
     public override void Write(IBufferWriter<byte> destination, bool isCanonical)
     {
+        destination.GetSpan(_keys.Bytes + (_keys.Count * sizeof(int)) + (_states.Count * sizeof(long))); // It need not grow in steps.
         var sorted = isCanonical ? _keys.Sorted() : null;
         for (var i = 0; i < _keys.Count; i++)
         {
