@@ -132,9 +132,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         if (scope.Plan is not { HasCuts: true } plan) return await AskAllAsync(request, scope, cancel);
         SearchReply?[] faulted =
             [.. replicas.Select((_, i) => _ranges.ElementAtOrDefault(i)?.Failure ?? scope.Faulted.ElementAtOrDefault(i))];
-        var lookups = Lookups is null ? null : await Lookups.ReadAsync(plan, cancel);
+        var isWhole = plan.CountSlices(options) == 1; // Nothing is shared, and a response is smaller than the part of a slice.
+        var lookups = Lookups is null || isWhole ? null : await Lookups.ReadAsync(plan, cancel);
         return await new SlicedSearch(options, replicas, request, scope with { Faulted = faulted }, faulted, CurrentScopesAsync)
-            .SearchAsync(() => SliceResults.For(request, plan, lookups, cancel), cancel);
+            .SearchAsync(() => isWhole ? null : SliceResults.For(request, plan, lookups, cancel), cancel);
 
         async Task<IEnumerable<SearchScope>> CurrentScopesAsync() =>
             ScopesOf([.. (await RangesAsync(request, cancel)).Select(one => one.Range).OfType<SearchScope>()]);

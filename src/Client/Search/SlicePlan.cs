@@ -48,11 +48,18 @@ internal sealed record SlicePlan(long Events, IReadOnlyList<ulong> Cuts)
         };
     }
 
-    /// <summary>Cuts positions into slices, newest first. Their number gives each core the same share.</summary>
-    public List<Slice> Cut(ulong first, ulong last, ClientOptions options)
+    /// <summary>Returns a number of slices that gives each core the same share.</summary>
+    public long CountSlices(ClientOptions options)
     {
         var count = Math.Min((Events / options.MaxSliceEvents) + 1, MaxSlices);
         while (count * options.OneCorrect % options.Replicas.Count != 0) count++;
+        return count;
+    }
+
+    /// <summary>Cuts positions into slices, newest first.</summary>
+    public List<Slice> Cut(ulong first, ulong last, ClientOptions options)
+    {
+        var count = CountSlices(options);
         var slices = new List<Slice>();
         for (var i = 1; i < count; i++)
         {

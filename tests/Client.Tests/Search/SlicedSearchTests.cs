@@ -150,6 +150,19 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
         Assert.False(SlicePlan.From([lie, null, null, null], options).HasCuts);
     }
 
+    [Fact]
+    public async Task A_single_core_needs_only_one_slice_for_the_same_result()
+    {
+        await StartAsync(Archive());
+        var options = _replicas.Options with { Faults = 0, Replicas = [_replicas.Options.Replicas[0]], SlicedFromEvents = 1 };
+        using var single = new VotingClient(options);
+        using var whole = new VotingClient(_replicas.Options);
+        var request = new SearchRequest { Kind = SearchKind.Table, Stages = "top 3 source.ip" };
+
+        Assert.Equal(1, (await single.SearchAsync(request, default)).Scope.Plan.CountSlices(options));
+        Assert.Equal(await PagesAsync(whole, request), await PagesAsync(single, request));
+    }
+
     private async Task<VotingClient> StartAsync(EventArchive archive, CoreApiLimits? limits = null)
     {
         _replicas = await TestReplicas.StartAsync(limits, archive, isNewest: true);
