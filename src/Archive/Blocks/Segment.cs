@@ -27,14 +27,17 @@ internal sealed class Segment
     private readonly ISegmentSource _source;
 
     /// <summary>Reads the index of a block.</summary>
+    /// <param name="head">Its head.</param>
+    /// <param name="source">Its bytes.</param>
+    /// <param name="room">Returns memory of at least some length for the index; null for new memory.</param>
     /// <exception cref="IOException">It cannot be read, or is damaged.</exception>
-    public Segment(BlockHead head, ISegmentSource source)
+    public Segment(BlockHead head, ISegmentSource source, Func<int, byte[]>? room = null)
     {
         _source = source;
         var stored = new byte[head.IndexLength];
         source.Read(0, stored);
         if (Crc32C.Of(stored.AsSpan(sizeof(uint))) != BitConverter.ToUInt32(stored)) throw source.Damaged();
-        var index = Unpack(stored.AsSpan(sizeof(uint)), head.UnpackedLength);
+        var index = Unpack(stored.AsSpan(sizeof(uint)), head.UnpackedLength, room);
         using var reader = new BinaryReader(new MemoryStream(index.Array!));
         Began = reader.ReadInt64();
         for (var left = reader.ReadInt32(); left > 0; left--) Channels.Add(reader.ReadString());
@@ -110,18 +113,19 @@ internal sealed class Segment
         return Crc32C.Of(bytes) != check ? throw _source.Damaged() : stored == length ? bytes : Unpack(bytes, length);
     }
 
-    private ArraySegment<byte> Unpack(ReadOnlySpan<byte> frame, int length)
+    private ArraySegment<byte> Unpack(ReadOnlySpan<byte> frame, int length, Func<int, byte[]>? room = null)
     {
-        var bytes = Allocate(length);
+        var bytes = Allocate(length, room);
         Zstd.Unpack(frame, bytes);
         return bytes;
     }
 
-    private ArraySegment<byte> Allocate(int length)
+    private ArraySegment<byte> Allocate(int length, Func<int, byte[]>? room = null)
     {
         if ((uint)length > PartBytesMax) throw _source.Damaged();
         _source.Charge(length);
-        return new(GC.AllocateUninitializedArray<byte>(length + ColumnTable.Padding), 0, length);
+        var padded = length + ColumnTable.Padding;
+        return new(room?.Invoke(padded) ?? GC.AllocateUninitializedArray<byte>(padded), 0, length);
     }
 
     private sealed record Part(int At, int Stored, int Length, uint Check);

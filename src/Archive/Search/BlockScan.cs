@@ -160,7 +160,7 @@ internal sealed class BlockScan
 
     private void ReadSegment(ArchiveBlock block, TableScan table, TakeEvent take, Needs needs)
     {
-        var segment = block.OpenSegment();
+        var segment = block.OpenSegment(table.RoomForIndex);
         segment.OpenIn(table.Table);
         var isWhole = block.Head.First >= _latest && block.Head.Last <= _question.Last && block.Erased is null;
         var places = isWhole ? null : segment.ReadPlaces();

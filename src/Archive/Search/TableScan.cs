@@ -14,6 +14,7 @@ internal sealed class TableScan
     private readonly SearchQuestion _question;
     private readonly ColumnFilter? _filter;
     private RowSet[] _rows = [];
+    private byte[] _index = [];
     private int _calls;
 
     /// <summary>Prepares a scan.</summary>
@@ -34,6 +35,10 @@ internal sealed class TableScan
 
     /// <summary>Gets or sets <see cref="Needs.Wanted"/>.</summary>
     public Func<TimeBounds>? Wanted { get; set; }
+
+    /// <summary>Returns memory for the index of the next segment. New memory for each large one would cause full collections.</summary>
+    public byte[] RoomForIndex(int length) =>
+        _index.Length >= length ? _index : _index = GC.AllocateUninitializedArray<byte>(length + (length / 8));
 
     /// <summary>Selects the matching rows of the table, and returns whether there are any.</summary>
     /// <param name="places">Its batches; null if the question is about all their positions, and none has erased events.</param>

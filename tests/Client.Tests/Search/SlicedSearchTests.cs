@@ -159,8 +159,10 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
         using var whole = new VotingClient(_replicas.Options);
         var request = new SearchRequest { Kind = SearchKind.Table, Stages = "top 3 source.ip" };
 
-        Assert.Equal(1, (await single.SearchAsync(request, default)).Scope.Plan.CountSlices(options));
-        Assert.Equal(await PagesAsync(whole, request), await PagesAsync(single, request));
+        var answer = await single.SearchAsync(request, default);
+
+        Assert.Equal(1, answer.Scope.Plan.CountSlices(options));
+        Assert.Equal((await whole.SearchAsync(request, default)).Json!.Value.GetRawText(), answer.Json!.Value.GetRawText());
     }
 
     private async Task<VotingClient> StartAsync(EventArchive archive, CoreApiLimits? limits = null)

@@ -57,8 +57,8 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         return times;
     }
 
-    /// <inheritdoc cref="Segment(BlockHead, ISegmentSource)"/>
-    public Segment OpenSegment() => new(Head, this);
+    /// <inheritdoc cref="Segment(BlockHead, ISegmentSource, Func{int, byte[]})"/>
+    public Segment OpenSegment(Func<int, byte[]>? room = null) => new(Head, this, room);
 
     /// <summary>Reads the channels of its events; null if it does not list them.</summary>
     public IReadOnlyList<string>? ReadChannels() => IsSegment ? OpenSegment().Channels : ReadIndex()?.Channels;
