@@ -57,8 +57,8 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         return times;
     }
 
-    /// <inheritdoc cref="Segment(BlockHead, ISegmentSource)"/>
-    public Segment OpenSegment() => new(Head, this);
+    /// <inheritdoc cref="Segment(BlockHead, ISegmentSource, Func{int, byte[]})"/>
+    public Segment OpenSegment(Func<int, byte[]>? room = null) => new(Head, this, room);
 
     /// <summary>Reads the channels of its events; null if it does not list them.</summary>
     public IReadOnlyList<string>? ReadChannels() => IsSegment ? OpenSegment().Channels : ReadIndex()?.Channels;
@@ -158,8 +158,12 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         return bytes;
     }
 
-    private static TimeBounds OwnTimesIn(ColumnTable table) =>
-        table.Shapes.Aggregate(TimeBounds.None, (all, shape) => all.Union(shape.OwnTimes));
+    private static TimeBounds OwnTimesIn(ColumnTable table)
+    {
+        var times = TimeBounds.None;
+        for (var shape = 0; shape < table.Shapes.Count; table.Release(shape++)) times = times.Union(table.Shapes[shape].OwnTimes);
+        return times;
+    }
 
     private TimeBounds ScanOwnTimes()
     {
