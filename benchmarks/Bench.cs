@@ -30,12 +30,11 @@ public static class Bench
         ("urgent", UrgentBenchmark.RunAsync),
         ("forwarding", ForwardingBenchmark.RunAsync),
         (BrokerBenchmark.Name, BrokerBenchmark.RunAsync),
-        ("idle", IdleBenchmark.RunAsync),
+        (EverydayBenchmark.Name, EverydayBenchmark.RunAsync),
         ("archive", ArchiveBenchmark.RunAsync),
         (IntelBenchmark.Name, IntelBenchmark.RunAsync),
         (DashboardBenchmark.Name, DashboardBenchmark.RunAsync),
-        (LogsBenchmark.MixedName, LogsBenchmark.MixedAsync),
-        (LogsBenchmark.JsonName, LogsBenchmark.JsonAsync),
+        (RaceBenchmark.Name, RaceBenchmark.RunAsync),
         (ExposureBenchmark.Name, ExposureBenchmark.RunAsync),
         (EvidenceBenchmark.Name, EvidenceBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
@@ -66,28 +65,25 @@ public static class Bench
     public static IReadOnlyList<string> Names { get; } = [.. All.Select(benchmark => benchmark.Name), Scale];
 
     /// <summary>Gets the names of other programs that can also be measured if they are installed.</summary>
-    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name, VictoriaLogs.Name];
+    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name];
 
     /// <summary>
     /// Measures the machine, then the requested benchmarks in the order of <see cref="Names"/>. Peers are measured as part of
-    /// <c>sustained</c>, and VictoriaLogs as part of <c>logs-*</c>. rsyslog also follows each of our inputs, with the same protocol;
-    /// if none of these was requested, with TCP.
+    /// <c>sustained</c>. rsyslog also follows each of our inputs, with the same protocol; if none of these was requested, with TCP.
     /// </summary>
     /// <exception cref="BenchException">A measurement failed.</exception>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRequest request, CancellationToken cancel)
     {
         var rsyslog = request.Peers.Contains(Rsyslog.Name) ? Rsyslog.Find() : null; // First, as the rest takes minutes.
         var openSearch = request.Peers.Contains(OpenSearch.Name) ? OpenSearch.Find() : default((string, string)?);
-        var victoriaLogs = request.Peers.Contains(VictoriaLogs.Name) ? VictoriaLogs.Find(name => PeerProcess.Find(name)) : null;
-        var only = Selection(request.Only, request.Peers);
         request.Progress("machine: memory copy, SHA-256, loopback TCP, TLS 1.3");
         var machine = await MachineLimits.MeasureAsync(cancel);
-        var run = new BenchRun(request, machine, rsyslog, openSearch) { VictoriaLogs = victoriaLogs };
+        var run = new BenchRun(request, machine, rsyslog, openSearch);
         var rows = new List<BenchRow>();
         Add([.. machine.Rows]);
         foreach (var (name, benchmark) in All)
         {
-            if (IsSelected(only, name)) Add(await benchmark(run, cancel));
+            if (IsSelected(request.Only, name)) Add(await benchmark(run, cancel));
         }
 
         if (rsyslog is not null && !rows.Exists(row => row.Name.StartsWith($"peer {Rsyslog.Name}", StringComparison.Ordinal)))
@@ -99,14 +95,6 @@ public static class Bench
             rows.AddRange(measured);
             request.Measured(measured);
         }
-    }
-
-    /// <summary>Adds the benchmarks for VictoriaLogs if none of them is named. As the only option, that peer selects no others.</summary>
-    internal static IReadOnlyList<string> Selection(IReadOnlyList<string> only, IReadOnlyList<string> peers)
-    {
-        string[] compared = [LogsBenchmark.MixedName, LogsBenchmark.JsonName];
-        var runsAll = only.Count == 0 && peers.Any(peer => peer != VictoriaLogs.Name);
-        return runsAll || !peers.Contains(VictoriaLogs.Name) || only.Intersect(compared).Any() ? only : [.. only, .. compared];
     }
 
     /// <summary>Returns whether a benchmark runs. Those that take long run only on request.</summary>
@@ -127,9 +115,6 @@ public static class Bench
 /// <param name="OpenSearch">The installation of OpenSearch; null if it is not measured.</param>
 internal sealed record BenchRun(BenchRequest Request, MachineLimits Machine, string? Rsyslog, (string Home, string Java)? OpenSearch)
 {
-    /// <summary>Gets the path of VictoriaLogs; null if it is not measured.</summary>
-    public string? VictoriaLogs { get; init; }
-
     /// <summary>Gets the shortest warm-up. The JIT compiler needs some seconds to find the most used code.</summary>
     public TimeSpan WarmUp { get; } = TimeSpan.FromSeconds(Math.Clamp(Request.Seconds, 2, 6));
 

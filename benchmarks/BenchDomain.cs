@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
 using Massif.Domain;
 using Massif.Hosting;
@@ -22,6 +21,7 @@ internal sealed class BenchDomain : IDisposable
     private readonly string _directory;
     private readonly Dictionary<string, NodeOptions> _options = [];
     private readonly Dictionary<string, INodeProcess> _processes = [];
+    private readonly List<INodeProcess> _others = [];
     private readonly HttpClient _http = HttpClients.Create(TimeSpan.FromSeconds(10));
 
     private BenchDomain(NodeLauncher launch, string directory, DomainDescription domain) =>
@@ -29,6 +29,12 @@ internal sealed class BenchDomain : IDisposable
 
     /// <summary>Gets the domain description.</summary>
     public DomainDescription Domain { get; private set; }
+
+    /// <summary>Gets the directory of the domain.</summary>
+    public string Root => _directory;
+
+    /// <summary>Gets the processes of the nodes that were started.</summary>
+    public IReadOnlyDictionary<string, INodeProcess> Processes => _processes;
 
     /// <summary>Gets the settings of the first edge.</summary>
     public NodeOptions Edge => _options[Domain.Edges[0].Id];
@@ -56,7 +62,7 @@ internal sealed class BenchDomain : IDisposable
     public async Task<Usage> UsedAsync()
     {
         var metrics = await Task.WhenAll(_processes.Keys.Select(id => MetricsAsync(id, CancellationToken.None)));
-        var written = _processes.Values.Select(process => Read(process, p => WrittenBytes(p.Id))).ToList();
+        var written = _processes.Values.Select(process => Read(process, p => Usage.WrittenBytes(p.Id))).ToList();
         return new(
             CpuTime(),
             metrics.Sum(node => node.Sum("massif_link_received_bytes_total")),
@@ -230,17 +236,21 @@ internal sealed class BenchDomain : IDisposable
         return command.LastWords();
     }
 
-    /// <summary>Runs <c>massif search --json</c> as the operator, and returns its output and warnings.</summary>
-    public string Search(string[] arguments, CancellationToken cancel)
+    /// <summary>Runs a command that prints a new token as the operator, and returns the token: the only line without a space.</summary>
+    public string CreateToken(params string[] arguments)
     {
-        var output = Path.Combine(_directory, "search.log");
-        File.Delete(output);
-        using var command = _launch("search", ["search", .. arguments, "--json", "--domain", _directory], output);
-        command.Start();
-        while (!command.WaitForEnd(TimeSpan.FromSeconds(1))) cancel.ThrowIfCancellationRequested();
-        return command.HasSucceeded
-            ? File.ReadAllText(output)
-            : throw new BenchException($"massif search {string.Join(' ', arguments)} failed: {command.LastWords()}");
+        File.Delete(Path.Combine(_directory, "command.log"));
+        var output = Run(arguments);
+        return output.Split('\n').FirstOrDefault(line => line.Length > 0 && !line.Contains(' ', StringComparison.Ordinal))
+            ?? throw new BenchException($"massif {arguments[0]} printed no token: {output}");
+    }
+
+    /// <summary>Starts a command that is no node of the description, such as an agent. It is killed with the domain.</summary>
+    public INodeProcess StartBeside(string name, params string[] arguments)
+    {
+        _others.Add(_launch(name, arguments, Path.Combine(_directory, $"{name}.log")));
+        _others[^1].Start();
+        return _others[^1];
     }
 
     /// <summary>Returns the process of a node that was started.</summary>
@@ -277,9 +287,18 @@ internal sealed class BenchDomain : IDisposable
     public Dictionary<string, double> ByRole(IReadOnlyDictionary<string, double> byNode, Func<IEnumerable<double>, double> combine) =>
         byNode.GroupBy(node => RoleOf(node.Key), node => node.Value).ToDictionary(role => role.Key, role => combine(role));
 
+    /// <summary>Reads a value of a running process.</summary>
+    public static T Read<T>(INodeProcess node, Func<Process, T> of)
+    {
+        if (node.ProcessId is not { } id) throw new BenchException($"a node exited unexpectedly: {node.LastWords()}");
+        using var process = Process.GetProcessById(id);
+        return of(process);
+    }
+
     /// <inheritdoc />
     public void Dispose()
     {
+        _others.ForEach(process => process.Dispose());
         foreach (var process in _processes.Values) process.AskToStop();
         var watch = Stopwatch.StartNew();
         foreach (var process in _processes.Values)
@@ -301,25 +320,6 @@ internal sealed class BenchDomain : IDisposable
 
     private Dictionary<string, double> Mebibytes(Func<Process, long> bytes) =>
         _processes.ToDictionary(pair => pair.Key, pair => Math.Round(Read(pair.Value, bytes) / 1048576.0, 1));
-
-    private static T Read<T>(INodeProcess node, Func<Process, T> of)
-    {
-        if (node.ProcessId is not { } id) throw new BenchException($"a node exited unexpectedly: {node.LastWords()}");
-        using var process = Process.GetProcessById(id);
-        return of(process);
-    }
-
-    /// <summary>
-    /// Returns how many bytes a process has written to files; null if the system does not report it (proc(5), /proc/PID/io).
-    /// </summary>
-    private static double? WrittenBytes(int processId)
-    {
-        const string Field = "write_bytes: ";
-        var file = $"/proc/{processId}/io";
-        if (!File.Exists(file)) return null;
-        var line = File.ReadLines(file).First(line => line.StartsWith(Field, StringComparison.Ordinal));
-        return double.Parse(line.AsSpan(Field.Length), CultureInfo.InvariantCulture);
-    }
 
     private async Task<bool> AnswersAsync(string id, string path, CancellationToken cancel)
     {

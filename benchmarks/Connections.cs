@@ -31,6 +31,20 @@ internal sealed class Connections : IDisposable
     /// <summary>Gets the sockets.</summary>
     public IReadOnlyList<Socket> Sockets => _sockets;
 
+    /// <summary>Returns whether all listeners accept connections.</summary>
+    public static bool CanOpen(IEnumerable<IPEndPoint> listeners)
+    {
+        try
+        {
+            new Connections(listeners).Dispose();
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
     /// <inheritdoc />
     public void Dispose() => _sockets.ForEach(socket => socket.Dispose());
 }

@@ -7,7 +7,20 @@ namespace Massif.Benchmarks;
 /// <param name="Cpu">CPU time of each.</param>
 /// <param name="WireBytes">Bytes of frames received over links by all of them; null if they were not counted.</param>
 /// <param name="DiskBytes">Bytes written to files by all of them; null if the system does not report them.</param>
-internal readonly record struct Usage(IReadOnlyDictionary<string, TimeSpan> Cpu, double? WireBytes = null, double? DiskBytes = null);
+internal readonly record struct Usage(IReadOnlyDictionary<string, TimeSpan> Cpu, double? WireBytes = null, double? DiskBytes = null)
+{
+    /// <summary>
+    /// Returns how many bytes a process has written to files; null if the system does not report it (proc(5), /proc/PID/io).
+    /// </summary>
+    public static double? WrittenBytes(int processId)
+    {
+        const string Field = "write_bytes: ";
+        var file = $"/proc/{processId}/io";
+        if (!File.Exists(file)) return null;
+        var line = File.ReadLines(file).First(line => line.StartsWith(Field, StringComparison.Ordinal));
+        return double.Parse(line.AsSpan(Field.Length), CultureInfo.InvariantCulture);
+    }
+}
 
 /// <summary>Work that is measured while it runs.</summary>
 /// <param name="Done">Returns the amount of work since the start.</param>
@@ -60,6 +73,17 @@ internal readonly record struct Measurement(
     {
         var byNode = after.Cpu.ToDictionary(node => node.Key, node => (node.Value - before.Cpu[node.Key]).TotalMicroseconds / done);
         return new(perSecond, byNode, (after.WireBytes - before.WireBytes) / done, (after.DiskBytes - before.DiskBytes) / done);
+    }
+
+    /// <summary>Adds the CPU time between two later readings, and as much time as it takes on all processors.</summary>
+    public Measurement WithDeferred(IReadOnlyDictionary<string, TimeSpan> before, IReadOnlyDictionary<string, TimeSpan> after, double done)
+    {
+        var deferred = Between(new(before), new(after), done, perSecond: 0).CpuByNode;
+        return this with
+        {
+            PerSecond = 1 / ((1 / PerSecond) + (deferred.Values.Sum() / 1e6 / Environment.ProcessorCount)),
+            CpuByNode = CpuByNode.ToDictionary(node => node.Key, node => node.Value + deferred[node.Key]),
+        };
     }
 
     /// <summary>Polls a counter, and returns the longest time in which it did not advance.</summary>

@@ -5,20 +5,21 @@ namespace Massif.Benchmarks;
 
 /// <summary>One query, as a user of each program would write it.</summary>
 /// <param name="Name">The name in rows.</param>
-/// <param name="Arguments">The arguments of <c>massif search</c>.</param>
+/// <param name="Text">The query for Massif.</param>
 /// <param name="LogsQl">The query for VictoriaLogs.</param>
-internal sealed record LogQuery(string Name, string[] Arguments, string LogsQl)
+internal sealed record LogQuery(string Name, string Text, string LogsQl)
 {
     /// <summary>Gets the queries for <see cref="StructuredLines"/>.</summary>
     public static IReadOnlyList<LogQuery> Structured { get; } =
     [
         Count("count a range of integers", "labels.size:>80000", "size:>80000"),
         Count("count a value", "labels.account:user1234", "account:=user1234"),
-        new("top ten routes", ["--count-by", "labels.route", "--limit", "10"], "* | top 10 by (route)"),
+        new("top ten routes", "* | top 10 labels.route", "* | top 10 by (route)"),
+        new("top ten accounts with errors", "log.level:error | top 10 labels.account", "level:=error | top 10 by (account)"),
         new(
-            "top ten accounts with errors",
-            ["log.level:error", "--count-by", "labels.account", "--limit", "10"],
-            "level:=error | top 10 by (account)"),
+            "total size by method",
+            "* | stats sum(labels.size) as total by labels.method | sort total",
+            "* | stats by (method) sum(size) as total | sort by (total)"),
     ];
 
     /// <summary>Returns the queries for a load of <see cref="VariedLines"/>.</summary>
@@ -39,14 +40,15 @@ internal sealed record LogQuery(string Name, string[] Arguments, string LogsQl)
             Count("count a regular expression", "/after 4[0-9]+ ms/", "~\"after 4[0-9]+ ms\""),
             new(
                 "top ten paths with server errors",
-                ["http.response.status_code:500", "--count-by", "url.path", "--limit", "10"],
+                "http.response.status_code:500 | top 10 url.path",
                 """{app_name="nginx"} 'HTTP/1.1" 500' | extract '] "<_> <path> ' | top 10 by (path)"""),
             new(
-                "distinct addresses of failed logins (SQL)",
-                ["process.name:sshd event.outcome:failure", "--sql", "SELECT count(DISTINCT source_ip) FROM events"],
+                "distinct addresses of failed logins",
+                "process.name:sshd event.outcome:failure | stats dc(source.ip)",
                 """{app_name="sshd"} "Failed password" | extract "from <ip> " | stats count_uniq(ip)"""),
         ];
     }
 
-    private static LogQuery Count(string name, string filter, string logsQl) => new(name, [filter, "--count"], $"{logsQl} | count()");
+    private static LogQuery Count(string name, string filter, string logsQl) =>
+        new(name, $"{filter} | stats count()", $"{logsQl} | count()");
 }

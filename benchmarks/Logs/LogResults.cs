@@ -8,13 +8,13 @@ namespace Massif.Benchmarks;
 /// <param name="Time">How long it took.</param>
 internal sealed record QueryResult(string Name, string Rows, TimeSpan Time)
 {
-    /// <summary>Reads a number or JSON objects, one on each line. Other lines are warnings.</summary>
+    /// <summary>Reads JSON Lines.</summary>
     /// <exception cref="BenchException">The output is invalid, or has no match, so that equal results would prove nothing.</exception>
     public static QueryResult Parse(string name, string output, TimeSpan time)
     {
         try
         {
-            var rows = string.Join(", ", output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ValuesOf).OfType<string>());
+            var rows = string.Join(", ", output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ValuesOf));
             return rows is "" or "0" ? throw new BenchException($"\"{name}\" found nothing: {output}") : new(name, rows, time);
         }
         catch (JsonException)
@@ -22,10 +22,7 @@ internal sealed record QueryResult(string Name, string Rows, TimeSpan Time)
             throw new BenchException($"\"{name}\" returned invalid JSON: {output}");
         }
 
-        static string? ValuesOf(string line) =>
-            line[0] == '{' ? string.Join(' ', JsonElement.Parse(line).EnumerateObject().Select(column => column.Value))
-            : line.All(char.IsAsciiDigit) ? line
-            : null;
+        static string ValuesOf(string line) => string.Join(' ', JsonElement.Parse(line).EnumerateObject().Select(column => column.Value));
     }
 }
 

@@ -17,6 +17,9 @@ internal sealed class PeerProcess : IDisposable
         _process = Process.Start(start) ?? throw new BenchException($"{name} did not start");
     }
 
+    /// <summary>Gets the id of the process.</summary>
+    public int Id => _process.Id;
+
     /// <summary>Gets whether it has ended.</summary>
     public bool HasExited => _process.HasExited;
 

@@ -21,14 +21,14 @@ internal static class BenchCommand
     [
         "sustained", "parse", "parsers", "ingest", "ingest-tls", "ingest-relp", "ingest-udp", "shippers", "sources",
         "broadcast-4", "broadcast-7", "whole-way", "whole-way-3-paths", "delivered", "delivered-zstd", "faults", "relay-faults",
-        "paths", "coder", "urgent", "forwarding", "broker", "idle", "archive", "intel", "dashboard", "logs-mixed", "logs-json",
+        "paths", "coder", "urgent", "forwarding", "broker", "everyday", "archive", "intel", "dashboard", "race",
         "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
         "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "scale-late", "soak", "aged",
         "growth", "queries", "slices", "history", "processors", "tenants", "scale",
     ];
 
     /// <summary>Gets the values of <c>--peer</c>.</summary>
-    public static IReadOnlyList<string> Peers { get; } = ["rsyslog", "opensearch", "victorialogs"];
+    public static IReadOnlyList<string> Peers { get; } = ["rsyslog", "opensearch"];
 
     /// <summary>Creates the command as massif has it: it validates the options and starts massif-bench.</summary>
     public static Command Create() => Create((_, parse, _) => Task.FromResult(CompanionProgram.Start(parse)));
@@ -52,7 +52,7 @@ internal static class BenchCommand
         var peer = new Option<string[]>("--peer")
         {
             Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Peers)}. Repeatable. " +
-                "victorialogs selects logs-mixed and logs-json, and fails if a search has different results.",
+                "everyday and race include VictoriaLogs whenever it is on the PATH.",
             HelpName = "PROGRAM",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -77,7 +77,7 @@ internal static class BenchCommand
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
                 "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, aged, growth, " +
-                "processors, and the benchmarks of searches.",
+                "processors, everyday, and the benchmarks of searches.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -139,7 +139,7 @@ internal static class BenchCommand
         return command.WithExamples(
             "massif bench  # run all but the long benchmarks (about 25 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
-            "massif bench --peer victorialogs  # compare intake, size and searches",
+            "massif bench everyday race --seconds 1  # a short run of the everyday cost, and of intake and searches",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
             "massif bench broker  # the MQTT broker, compared with mosquitto and nats-server if they are installed",

@@ -10,11 +10,11 @@ public sealed class BenchArgumentTests
         "--only everything",
         "--only is everything; allowed: sustained, parse, parsers, ingest, ingest-tls, ingest-relp, ingest-udp, shippers, sources, " +
         "broadcast-4, broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, relay-faults, paths, coder, urgent, " +
-        "forwarding, broker, idle, archive, intel, dashboard, logs-mixed, logs-json, exposure, evidence, backfill, restore, ledger, " +
+        "forwarding, broker, everyday, archive, intel, dashboard, race, exposure, evidence, backfill, restore, ledger, " +
         "correlate, patterns, processes, members, members-edge, scale-edges, " +
         "scale-cores, scale-connections, scale-keys, scale-archive, scale-late, soak, aged, growth, queries, slices, history, " +
         "processors, tenants, scale.")]
-    [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch, victorialogs.")]
+    [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
     [InlineData("--seconds 601", "--seconds is 601; allowed: 1 to 600.")]
@@ -43,7 +43,7 @@ public sealed class BenchArgumentTests
     [InlineData("", "slices", false)]
     [InlineData("", "history", false)]
     [InlineData("", "processors", false)]
-    [InlineData("", "logs-json", true)]
+    [InlineData("", "race", true)]
     [InlineData("aged", "aged", true)]
     [InlineData("", "soak", false)]
     [InlineData("soak", "soak", true)]

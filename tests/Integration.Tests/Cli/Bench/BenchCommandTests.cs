@@ -73,8 +73,6 @@ public sealed class BenchCommandTests
     [InlineData("backfill", 1, "backfill")]
     [InlineData("restore", 3, "restore")]
     [InlineData("ledger", 3, "ledger: request to verified proof, slowest")]
-    [InlineData("logs-mixed", 12, "logs-mixed: all searches")]
-    [InlineData("logs-json", 9, "logs-json: all searches")]
     [InlineData("slices", 7, "slices: 7 cores compared with 4")]
     [InlineData("processors", 10, "processors: core, prediction for 32 processors")]
     public async Task A_benchmark_reports_all_its_rows(string name, int rows, string row)
@@ -83,6 +81,25 @@ public sealed class BenchCommandTests
         Assert.Equal(rows, values.Count);
         Assert.Contains(row, values);
         Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
+    }
+
+    [Fact]
+    public async Task Race_measures_both_loads_with_one_copy_and_with_four()
+    {
+        var values = await MeasureAsync("race");
+        string[] heats = ["mixed, 1 copy", "mixed, 4 copies", "JSON, 1 copy", "JSON, 4 copies"];
+        Assert.All(heats, heat => Assert.Contains($"race: {heat}: all searches", values));
+        Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
+    }
+
+    [Fact]
+    public async Task Everyday_reports_the_costs_of_each_role_and_the_time_to_the_tail()
+    {
+        const string Spread = "everyday: 300 lines/s over 20 agents and 5 edges";
+        var values = await MeasureAsync("everyday");
+        Assert.Equal((4 * 9) + 11, values.Count);
+        Assert.True(values["everyday: 3000 lines/s: core, disk writes"] > values["everyday: 0 lines/s: core, disk writes"]);
+        Assert.True(values[$"{Spread}: agent, CPU"] > 0 && values[$"{Spread}: line to tail, median"] > 0);
     }
 
     [Fact]

@@ -8,17 +8,18 @@ namespace Massif.Integration.Tests.Cli;
 
 public sealed class BenchComparisonTests
 {
+    private const string Count = """{"count":12}""";
+
     private const string Top = """
         {"value":"/a","count":7}
         {"value":"/b","count":5}
-        Result truncated to the top 2 of 40 values. Raise --limit to get more.
         """;
 
     [Fact]
     public void Equal_results_in_different_formats_give_ratios_to_the_peer()
     {
         var peer = Results(4, "{\"count(*)\":\"12\"}\n", "{\"path\":\"/a\",\"hits\":\"7\"}\n{\"path\":\"/b\",\"hits\":\"5\"}\n");
-        var rows = Results(1, "12\n", Top).ToRows(peer);
+        var rows = Results(1, Count, Top).ToRows(peer);
         Assert.All(rows.Skip(2), row => Assert.Equal((0.25, "peer victorialogs"), (row.Ratio, row.LimitedBy)));
         Assert.Equal(("logs: all searches", 2_000, 8_000), (rows[^1].Name, rows[^1].Value, rows[^1].Limit));
     }
@@ -29,36 +30,18 @@ public sealed class BenchComparisonTests
     [InlineData("", "/a 7")]
     public void Unequal_results_fail_the_benchmark(string second, string shown)
     {
-        var peer = Results(1, "12", "{\"path\":\"/a\",\"hits\":\"7\"}" + second);
+        var peer = Results(1, Count, "{\"path\":\"/a\",\"hits\":\"7\"}" + second);
         Assert.Equal(
             $"the results differ: \"query\" is /a 7, /b 5 in Massif, but {shown} in victorialogs",
-            Assert.Throws<BenchException>(() => Results(1, "12", Top).ToRows(peer)).Message);
+            Assert.Throws<BenchException>(() => Results(1, Count, Top).ToRows(peer)).Message);
     }
 
     [Theory]
     [InlineData("", "found nothing")]
-    [InlineData("0\n", "found nothing")]
     [InlineData("{\"count(*)\":\"0\"}\n", "found nothing")]
     [InlineData("{\"count(*)\":", "invalid JSON")]
     public void An_empty_or_invalid_result_fails_the_benchmark(string output, string expected) =>
         Assert.Contains(expected, Assert.Throws<BenchException>(() => Results(1, output)).Message, StringComparison.Ordinal);
-
-    [Fact]
-    public void A_missing_program_is_named()
-    {
-        var failure = Assert.Throws<BenchException>(() => VictoriaLogs.Find(_ => null));
-        Assert.StartsWith("victoria-logs is not on the PATH", failure.Message, StringComparison.Ordinal);
-        Assert.Equal("/opt/logs", VictoriaLogs.Find(name => name == "victoria-logs-prod" ? "/opt/logs" : null));
-    }
-
-    [Theory]
-    [InlineData("", "victorialogs", "logs-mixed logs-json")]
-    [InlineData("parse", "victorialogs", "parse logs-mixed logs-json")]
-    [InlineData("logs-json", "victorialogs", "logs-json")]
-    [InlineData("", "victorialogs opensearch", "")]
-    [InlineData("parse", "rsyslog", "parse")]
-    public void The_peer_selects_its_benchmarks(string only, string peers, string expected) =>
-        Assert.Equal(expected, string.Join(' ', Bench.Selection(only.Split(' ', StringSplitOptions.RemoveEmptyEntries), peers.Split(' '))));
 
     [Fact]
     public void Both_programs_get_the_same_objects()
