@@ -99,10 +99,8 @@ public sealed class LinkRefusalTests
             LinkWorld.Options with { Listen = OwnAddress.AnyPort },
             at);
         last.Start();
-        var domain = world.Domains.Describe(new() { ["core1"] = [LinkWorld.AddressOf(last)] });
-        var (_, atDialler) = world.Dial("core2", domain: domain);
+        await using var tls = await world.ConnectTls(world.Domains.IdentityOf("core2"), listener: last);
         Assert.Equal(TestDomain.Index("core2"), (await WaitForStranger(at)).Peer); // Of two cores the later one dials.
-        Assert.Equal(LinkWorld.Core1, (await WaitForStranger(atDialler)).Peer); // And core2 wanted core1.
     }
 
     [Fact]

@@ -72,17 +72,17 @@ internal sealed class LinkWorld : IAsyncDisposable
         return (links, at);
     }
 
-    public async Task<Socket> ConnectRaw()
+    public async Task<Socket> ConnectRaw(LinkManager? listener = null)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(Core.ListenAddress!);
+        await socket.ConnectAsync((listener ?? Core).ListenAddress!);
         return socket;
     }
 
     /// <summary>A TLS client of the test, which can send data that no node sends. It offers the levels up to the supported one.</summary>
-    public async Task<SslStream> ConnectTls(NodeIdentity? identity, int supportedLevel = FeatureLevels.Newest)
+    public async Task<SslStream> ConnectTls(NodeIdentity? identity, int supportedLevel = FeatureLevels.Newest, LinkManager? listener = null)
     {
-        var tls = new SslStream(new NetworkStream(await ConnectRaw(), ownsSocket: true));
+        var tls = new SslStream(new NetworkStream(await ConnectRaw(listener), ownsSocket: true));
         await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
         {
             TargetHost = "core1",
