@@ -1,3 +1,5 @@
+using Massif.Reb.Links;
+
 namespace Massif.Hosting;
 
 /// <summary>Asks the actor of a host to process the accepted inputs and then to end.</summary>
@@ -31,10 +33,13 @@ internal interface IHostRunner
 internal sealed class HostLoop<TInput>(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle, IHostRunner runner)
 {
     private const long ShortTurnNanoseconds = 2_000_000, UrgentNanoseconds = 10_000_000_000;
+    private const long LongTurnNanoseconds = 5_000_000, BusyNanoseconds = 50_000_000;
 
+    private readonly TurnWrites _writes = new();
     private bool _stopping;
     private bool _pausesBulk;
-    private long? _turnEnds;
+    private long? _turnBegan, _turnEnds;
+    private long _busyUntil = long.MinValue;
 
     /// <summary>Lets inputs reach the mailbox, and sets the first deadline.</summary>
     public void Begin()
@@ -64,8 +69,15 @@ internal sealed class HostLoop<TInput>(ISynchronousHost<TInput> host, Func<long>
         }
     }
 
+    // A busy host leaves the writing to other threads, so that no frame waits for the end of a long turn.
+    private void BeginTurn()
+    {
+        if (_turnBegan is null && (_turnBegan = clock()) >= _busyUntil) _writes.Begin();
+    }
+
     private void Step(Input<TInput> input)
     {
+        BeginTurn();
         if (host.KeepsTurnsShort) _turnEnds ??= clock() + ShortTurnNanoseconds;
         host.Step(in input.Value);
         if (host.WasUrgent) input.State.UrgentUntil = clock() + UrgentNanoseconds;
@@ -78,8 +90,13 @@ internal sealed class HostLoop<TInput>(ISynchronousHost<TInput> host, Func<long>
     private void EndTurn()
     {
         _turnEnds = null;
+        BeginTurn();
         if (host.NextDeadlineNanoseconds is { } deadline && deadline <= clock()) host.OnDeadline();
         host.EndTurn();
+        _writes.End();
+        var now = clock();
+        if (now - _turnBegan > LongTurnNanoseconds) _busyUntil = now + BusyNanoseconds;
+        _turnBegan = null;
         UpdatePause();
         if (_stopping) StopWhenDrained();
         else KeepDeadline();

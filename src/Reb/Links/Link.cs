@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Massif.Domain;
 
@@ -29,6 +30,10 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     // The channel has no limit of its own, because TrySend limits the bytes.
     private readonly Channel<ReadOnlyMemory<byte>> _queue =
         Channel.CreateUnbounded<ReadOnlyMemory<byte>>(new() { SingleReader = true });
+
+    // The writer resumes on the thread that posts here. The value says whether it may stay there.
+    private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, AllowSynchronousContinuations = true });
 
     // Not disposed: they have no timer or handle, and a late Abort may still use them.
     private readonly CancellationTokenSource _closed = new();
@@ -86,6 +91,8 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     /// <summary>Gets what is called when a part of a frame has arrived, unless it is a Ping.</summary>
     public Action? OnPartialFrame { get; init; }
 
+    private static int BytesOfTurn => Thread.CurrentThread.IsThreadPoolThread ? TurnBytes : GatherBytes; // Other threads are borrowed.
+
     /// <summary>Returns for how many milliseconds nothing has arrived, counted from <paramref name="start"/> at the earliest.</summary>
     public long SilenceSince(long start, long now) => _receiverWorks ? 0 : now - Math.Max(start, Volatile.Read(ref _heardAt));
 
@@ -102,10 +109,18 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         // Reserves the space before checking the limit, so that two senders cannot both use the last of it.
         var bytes = Interlocked.Add(ref _queuedBytes, frame.Length);
         var frames = Interlocked.Increment(ref _queuedFrames);
-        if (bytes <= options.QueueBytesMax && frames <= options.QueueFramesMax && _queue.Writer.TryWrite(frame)) return true;
+        if (bytes <= options.QueueBytesMax && frames <= options.QueueFramesMax && _queue.Writer.TryWrite(frame))
+        {
+            if (bytes >= GatherBelow || !TurnWrites.TryDefer(this)) WakeWriter(onThisThread: false);
+            return true;
+        }
+
         Unqueue(frame.Length);
         return false;
     }
+
+    /// <summary>Has the queued frames written. A caller that offers its thread must hold no lock.</summary>
+    public void WakeWriter(bool onThisThread) => _wakeUps.Writer.TryWrite(onThisThread);
 
     /// <inheritdoc />
     public void Abort(string reason)
@@ -114,6 +129,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         _queue.Writer.TryComplete();
         _closed.Cancel();
         _broken.Cancel();
+        _wakeUps.Writer.TryComplete();
     }
 
     /// <inheritdoc />
@@ -122,6 +138,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (Interlocked.CompareExchange(ref _reason, Carried, null) is not null) return;
         _endFrame = frame;
         _queue.Writer.TryComplete();
+        _wakeUps.Writer.TryComplete();
         _closed.Cancel();
     }
 
@@ -170,11 +187,16 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (!IsCarried) await connection.Tls.DisposeAsync(); // Also disposes of the transport and the socket.
     }
 
+    private static ConfiguredTaskAwaitable ToThreadPool() => Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+
     private async Task EndsLink(Func<Task<bool>> loop)
     {
         try
         {
-            if (await loop()) return;
+            var running = loop();
+            await ((Task)running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ToThreadPool(); // What follows the end of a link must not run on a host, or on the thread that polls the sockets.
+            if (await running) return;
             Abort("the peer closed the connection");
         }
         catch (OperationCanceledException) when (IsClosed)
@@ -197,8 +219,12 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     /// <summary>Returns true when it has written the end of the epoch.</summary>
     private async Task<bool> WriteAsync()
     {
-        while (await _queue.Reader.WaitToReadAsync(_broken.Token))
+        for (var isOpen = true; isOpen;)
         {
+            isOpen = await _wakeUps.Reader.WaitToReadAsync(CancellationToken.None);
+            if (!_wakeUps.Reader.TryRead(out var stays) || !stays || QueuedBytes >= GatherBelow) await ToThreadPool();
+            _broken.Token.ThrowIfCancellationRequested();
+            if (!_queue.Reader.TryPeek(out _)) continue;
             _isWriting = true;
             Volatile.Write(ref _sentAt, options.Now);
             var turn = 0;
@@ -209,7 +235,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
                 OnWritten?.Invoke();
                 counters.FramesOut++;
                 counters.BytesOut += frame.Length;
-                if ((turn += frame.Length) < TurnBytes) continue;
+                if ((turn += frame.Length) < BytesOfTurn) continue;
                 turn = 0;
                 await Task.Yield();
             }
@@ -287,6 +313,8 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             start += have;
             while (have < frame.Length)
             {
+                // The thread that polls all sockets must not decrypt large frames.
+                if (!Thread.CurrentThread.IsThreadPoolThread) await ToThreadPool();
                 if (header.Type != Frames.Ping) OnPartialFrame?.Invoke();
                 var count = await ReceiveAsync(frame.AsMemory(have));
                 if (count == 0) throw new IOException("the connection closed in the middle of a frame");
@@ -303,7 +331,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             counters.FramesIn++;
             counters.BytesIn += frame.Length;
             await DeliverAsync(receiver, frame);
-            if ((turn += frame.Length) < TurnBytes) continue;
+            if ((turn += frame.Length) < BytesOfTurn) continue;
             turn = 0;
             await Task.Yield();
         }

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using Massif.Storage;
 
 namespace Massif.Reb.Links;
@@ -21,12 +22,13 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
     /// <inheritdoc />
     public override bool CanWrite => true;
 
-    /// <summary>Starts buffering; from now on the writer must flush.</summary>
+    /// <summary>Starts buffering; from now on the writer must flush, and nobody may block after a read or write.</summary>
     public void StartBuffering()
     {
         if (_in.Length > 0) return; // A carried connection may have data in its buffers.
         _in = GC.AllocateUninitializedArray<byte>(BufferBytes);
         _out = GC.AllocateUninitializedArray<byte>(BufferBytes);
+        TryCompleteInline(socket);
     }
 
     /// <inheritdoc />
@@ -34,8 +36,8 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
     {
         if (_inStart == _inEnd)
         {
-            // An empty read waits for data without reading it, so it must reach the socket.
-            if (buffer.Length >= _in.Length || buffer.IsEmpty) return await socket.ReceiveAsync(buffer, cancellationToken);
+            // TLS waits for data with an empty read. That fills the buffer too, which saves a system call.
+            if (buffer.Length >= _in.Length) return await socket.ReceiveAsync(buffer, cancellationToken);
             _inStart = 0;
             _inEnd = await socket.ReceiveAsync(_in, cancellationToken);
         }
@@ -92,6 +94,24 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
         if (disposing) socket.Dispose();
         base.Dispose(disposing);
     }
+
+    /// <summary>Has reads continue on the thread that polls the sockets, which saves waking two threads of the pool for each.</summary>
+    /// <remarks>The public switch for that applies to the whole process, in which other code may block after a read.</remarks>
+    internal static bool TryCompleteInline(Socket socket)
+    {
+        try
+        {
+            SetPreferInlineCompletions(socket, value: true);
+            return true;
+        }
+        catch (MissingMethodException)
+        {
+            return false; // The property is internal, so another runtime may lack it.
+        }
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "set_PreferInlineCompletions")]
+    private static extern void SetPreferInlineCompletions(Socket socket, bool value);
 
     private async ValueTask SendAllAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancel)
     {
