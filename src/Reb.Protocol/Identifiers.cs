@@ -13,6 +13,14 @@ public readonly record struct Instant(long Nanoseconds) : IComparable<Instant>
     /// <summary>Returns the point in time that many milliseconds later.</summary>
     public Instant PlusMilliseconds(long milliseconds) => new(Nanoseconds + (milliseconds * 1_000_000));
 
+    /// <summary>Returns when a task that runs now is due again: after half a period at the earliest, and a period at the latest.</summary>
+    /// <remarks>From the second repetition on, that is a multiple of the period. So tasks with equal periods share a turn.</remarks>
+    public Instant NextBeat(long periodMilliseconds)
+    {
+        var period = periodMilliseconds * 1_000_000;
+        return new(Nanoseconds + Math.Max(period / 2, period - (Nanoseconds % period)));
+    }
+
     /// <summary>Returns the earlier of two points in time; null means no time.</summary>
     public static Instant? Earlier(Instant? left, Instant? right) =>
         left is { } l && right is { } r ? (l < r ? l : r) : left ?? right;

@@ -48,7 +48,10 @@ internal sealed class FleetFollower(
             send(new(known, Missing, _core, link.TakeReport(), machine, _after, _unconfirmed));
         }
 
-        return link.TakeEnrollments();
+        var requests = link.TakeEnrollments();
+        if (requests.Count == 0 && _ticks % TicksPerPoll == 1) // Nothing is left to do before the next poll.
+            (_next, _ticks) = (now.NextBeat(TicksPerPoll * TickMs), _ticks + TicksPerPoll - 1);
+        return requests;
     }
 
     public void OnResponse(ReplicaId from, ReadOnlySpan<byte> body)

@@ -23,6 +23,8 @@ internal sealed class Announcer(PeerTable peers, StreamTable streams, FetchServe
 
     public Instant? NextDeadline { get; private set; }
 
+    public Instant? NextFullStatus => _nextFull;
+
     /// <summary>The replica starts. All windows count as newly opened, in both directions.</summary>
     public void Start(Instant now, IBroadcastEffects effects)
     {

@@ -63,6 +63,9 @@ public sealed partial class ReliableBroadcast
             Instant.Earlier(_transfer.NextDeadline, _catchUp.NextDeadline))
         : null;
 
+    /// <summary>Gets when every STATUS is repeated next.</summary>
+    public Instant? NextFullStatus => _announcer.NextFullStatus;
+
     /// <summary>Gets the numbers of objects that this core holds.</summary>
     public Footprint Footprint => _streams.Footprint;
 

@@ -119,7 +119,7 @@ public sealed class PathChooser
         var pause = Where(replica => reachable.Contains(replica) && !IsMetered(path, replica)).IsEmpty ? MeteredProbeMs
             : Where(replica => _destinations[replica.Index].TakeFrequentProbe(path)).Count > 0 ? FrequentProbeMs
             : ProbeMs;
-        _probes[path].Due = now.PlusMilliseconds(pause);
+        _probes[path].Due = pause == ProbeMs ? now.NextBeat(pause) : now.PlusMilliseconds(pause);
     }
 
     /// <summary>Sends what is pending on the paths that were in use over those that are, or a probe if nothing is (O4).</summary>

@@ -68,10 +68,12 @@ public sealed class VoterTable
     }
 
     /// <summary>Ends a turn: tells the peers the state of this replica if it has changed or the last message is old.</summary>
-    public void EndTurn(VoterState own, Instant now, IVoterEffects effects)
+    /// <remarks>It repeats the state early at <paramref name="along"/>, when other frames wake the peers anyway.</remarks>
+    public void EndTurn(VoterState own, Instant now, IVoterEffects effects, Instant? along = null)
     {
         if (own == Own && now < _next) return;
         (Own, _next) = (own, now.PlusMilliseconds(RepeatMs));
+        if (along is { } early && now < early && early < _next) _next = early;
         effects.SendState(_peers, own);
     }
 }

@@ -196,7 +196,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         foreach (var replica in _all) rows.AddRange(Enumerable.Range(0, Count).Select(path => RowOf(path, replica)));
         var states = rows.Select(row => row.States).ToArray();
         var isSettled = states.SequenceEqual(_report.States);
-        _report.Check = _now.PlusMilliseconds(isSettled ? 4 * ReportCheckMs : ReportCheckMs);
+        _report.Check = isSettled ? _now.NextBeat(4 * ReportCheckMs) : _now.PlusMilliseconds(ReportCheckMs);
         if (isSettled && _now < _report.Due) return;
         (_report.Due, _report.States) = (_now.PlusMilliseconds(ReportMs), states);
         var body = new PathReport(_parts.Machine ?? 0, _channel.Class, time, rows).Build();

@@ -18,6 +18,16 @@ public sealed class VoterTableTests : IVoterEffects
         Assert.Equal(["{r1,r2,r3} Votes"], Sent());
     }
 
+    [Theory]
+    [InlineData(400, 400)]
+    [InlineData(100, 1_100)]
+    [InlineData(5_000, 1_100)]
+    public void The_state_is_repeated_along_with_other_frames_but_never_later_than_a_second(int along, int expected)
+    {
+        _table.EndTurn(VoterState.Votes, At(100), this, At(along));
+        Assert.Equal(At(expected), _table.NextDeadline);
+    }
+
     [Fact]
     public void A_peer_hears_it_when_its_link_comes_up()
     {

@@ -73,7 +73,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
     /// <inheritdoc />
     public void EndTurn(in ClockReading now)
     {
-        _table.EndTurn(OwnState(), now.Now, this);
+        _table.EndTurn(OwnState(), now.Now, this, _broadcast.Core.NextFullStatus);
         if (NoteStates(now.Now)) _health = AgreementHealth.Of(_kernel.Parts.Domain.Quorums, _states);
         (_voting.Value, _needed.Value) = (_health.Voting, _health.Needed);
         _lost.Value = Own == VoterState.VotesLost ? 1 : 0;
