@@ -50,6 +50,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             Listen = config.Options.BusListen,
             StartNonce = StartIds.NextNonce(StartIds.OfProcess()),
             Machine = machine,
+            Time = Beat.Time,
             Uplinks = config.Options.Uplinks,
             DescriptionAfter = config.Options.Descriptions.After,
         };

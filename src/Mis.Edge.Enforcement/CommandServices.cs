@@ -69,7 +69,7 @@ internal sealed partial class CommandServices : IAsyncDisposable
 
     private async Task WatchAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Pause);
+        using var timer = Beat.Every(Pause);
         EdgeSurroundings? before = null;
         while (await timer.WaitForNextTickAsync(cancel))
         {

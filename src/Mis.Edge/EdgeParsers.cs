@@ -54,7 +54,7 @@ internal sealed partial class EdgeParsers(
             await RefuseAsync("invalid parser files were skipped at startup", parsers.Refused, cancel);
         _isStarted = true;
         CheckProbes();
-        using var timer = new PeriodicTimer(Pause);
+        using var timer = Beat.Every(Pause);
         var before = _seen;
         while (await timer.WaitForNextTickAsync(cancel))
         {

@@ -141,11 +141,12 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
 
     private async Task RunAsync(CancellationToken cancel)
     {
+        using var timer = Beat.Every(Beat.Second);
         while (!cancel.IsCancellationRequested)
         {
             if (_file.Reload()) Apply(null);
             if (_file.List is { } list) await ListenAsync(list, cancel);
-            else await Task.Delay(TimeSpan.FromSeconds(1), cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            else await Beat.PassAsync(timer, cancel);
         }
     }
 

@@ -28,9 +28,9 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
         var waits = _domain.Epoch > DescriptionFiles.RecentCount && config.Self.Since < _domain.Epoch
             && Enumerable.Range(1, DescriptionFiles.RecentCount).All(age => _files.HasAfter(_domain.Epoch - (uint)age));
         var (isComplete, backoff, due) = (!waits && await CopyAsync(cancel), Pause, waits ? Environment.TickCount64 + SearchDelayMs : 0);
-        while (true)
+        using var timer = Beat.Every(Pause);
+        while (await timer.WaitForNextTickAsync(cancel))
         {
-            await Task.Delay(Pause, cancel);
             if (_domain.Replicas.Count(core => isLinked(core.Index)) < 2 * _domain.Quorums.Faults)
             {
                 if (await FetchLaterAsync(cancel) is { Count: > 0 } later) adopt(later);

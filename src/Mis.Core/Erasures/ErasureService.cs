@@ -1,6 +1,7 @@
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Erasures;
 
@@ -19,7 +20,7 @@ internal sealed class ErasureService(
     string self, CoreLedger ledger, ErasedArchives archives, Func<ushort, IReadOnlyList<LegalHold>> holdsOf, Poster poster,
     Func<CoreErasure, long, ErasureCleanup> createCleanup)
 {
-    private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200), IdleInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200);
 
     // Each post costs a round of agreement. So what is unchanged, or only waits for something, is posted at most this often.
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(5);
@@ -42,10 +43,11 @@ internal sealed class ErasureService(
     /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
+        using var timer = Beat.Every(Beat.Second);
         while (true)
         {
-            var isBusy = State is { Version: > 0 } state && await RunRoundAsync(state, cancel);
-            await Task.Delay(isBusy ? BusyInterval : IdleInterval, cancel);
+            if (State is { Version: > 0 } state && await RunRoundAsync(state, cancel)) await Task.Delay(BusyInterval, cancel);
+            else await timer.WaitForNextTickAsync(cancel);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Hosting;
 using Massif.Ledger;
 
 namespace Massif.Mis.Core.Ledgers;
@@ -95,7 +96,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Tick);
+        using var timer = Beat.Every(Tick);
         var time = TimeProvider.System;
         var stepsPerSweep = (long)(SweepInterval / Interval);
         var step = stepsPerSweep - 40;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Massif.Hosting;
 using Massif.Ledger;
 using Massif.Mis.Core.Healing;
 using Microsoft.Extensions.Logging;
@@ -147,9 +148,12 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
+        using var timer = Beat.Every(Beat.Second);
         while (true)
         {
-            await Task.Delay(Tick, cancel);
+            var rests = _isChecked && _suspects.IsEmpty && TimeProvider.System.GetElapsedTime(_created) + Beat.Second < _stepDue;
+            if (rests) await timer.WaitForNextTickAsync(cancel);
+            else await Task.Delay(Tick, cancel);
             await RunRoundAsync(() => TimeProvider.System.GetElapsedTime(_created), cancel);
         }
     }

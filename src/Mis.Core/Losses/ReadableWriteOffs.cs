@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Hosting;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Losses;
 
@@ -20,7 +21,7 @@ internal sealed class ReadableWriteOffs(string self, ICoreReadModel model, Poste
     /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Interval);
+        using var timer = Beat.Every(Interval);
         while (await timer.WaitForNextTickAsync(cancel))
         {
             try

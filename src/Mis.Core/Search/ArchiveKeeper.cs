@@ -26,14 +26,17 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 {
     private const string OutOfSpace = "the disk of the archive has no space or no inodes left; make room, or shorten the retention";
 
+    private const int TrickleEvents = 1_024; // Since the last commit.
+
     // A commit syncs the disk, so events are collected first. An archive that has caught up commits early enough that they are searchable
     // within a second. One that limits the edges commits often, so that their credit grows in small steps.
     private static readonly TimeSpan CommitDelay = TimeSpan.FromMilliseconds(700);
     private static readonly TimeSpan BusyCommitDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LimitingCommitDelay = TimeSpan.FromMilliseconds(200);
 
-    // Each read is a request to the host, so the archive does not follow every cut.
+    // Each read wakes the thread, so the archive does not follow every cut. With few events, it sleeps until the commit is due.
     private static readonly TimeSpan ReadPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan TimerStep = TimeSpan.FromMilliseconds(10); // A timer can fire that much too early.
     private static readonly TimeSpan MemberPause = TimeSpan.FromSeconds(1); // Members can be added or drained at any time.
 
     private ulong? _uncommitted; // The next position, while the archive has taken others since its last commit.
@@ -297,7 +300,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var (feed, archive) = (model.OpenJournalOfAllTenants(), writer.Default.Archive);
         var (next, last) = (writer.Next, default(JournalPlace?));
         var events = CountEvents(feed, next, cancel); // Before next. The feed log may have dropped that position by the time of a gap.
-        var (idle, reading) = (time.GetTimestamp(), default(long?));
+        var (idle, reading, unsaved) = (time.GetTimestamp(), default(long?), 0);
         // The journal may trim what is stored, even if the archive has no space to store more.
         if (Wait(feed.ReadAsync(next, cancel)).Entries is [var waiting, ..]) last = waiting.Place;
         Wait(OnProgress(next, last, cancel));
@@ -337,6 +340,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             onRead();
             writer.Add(part.Entries);
             foreach (var entry in part.Entries) (events, last) = (events + entry.Batch!.Batch.Count, entry.Place);
+            unsaved = (reading is null ? 0 : unsaved) + part.Entries.Sum(entry => entry.Batch!.Batch.Count);
             var isNew = part.Next > next;
             next = part.Next;
             if (isNew) (reading, _uncommitted) = (reading ?? time.GetTimestamp(), next);
@@ -354,7 +358,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             }
             else if (!isNew)
             {
-                Wait(Task.Delay(ReadPause, time, cancel));
+                var left = CommitDelay - time.GetElapsedTime(idle);
+                Wait(Task.Delay(unsaved < TrickleEvents && left > ReadPause ? left + TimerStep : ReadPause, time, cancel));
             }
         }
     }

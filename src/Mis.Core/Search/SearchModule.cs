@@ -2,6 +2,7 @@ using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
@@ -164,7 +165,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     private DiskWatch WatchDisks(CoreContext core, ArchiveSettings? settings)
     {
         var (data, percent) = (core.Config.Options.DataDirectory, core.Config.Options.Core!.StopAtFreePercent);
-        var disks = new DiskWatch([data, settings?.Directory ?? data], path => ArchiveSpace.Of(path, percent), TimeProvider.System);
+        var disks = new DiskWatch([data, settings?.Directory ?? data], path => ArchiveSpace.Of(path, percent), Beat.Time);
         if (!core.Domain.Has(Feature.WholeHolds)) return disks;
         var poster = new Poster(ledger.Ledger!.Client, core.Domain, Claim.NameOfCore(core.Config.Self.Id), core.Config.Keys.Signature);
         core.Services.Add(new("disks", cancel => disks.RunAsync(PostAsync, cancel)) { ShowsInHealth = false });

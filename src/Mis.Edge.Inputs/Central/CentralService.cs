@@ -106,6 +106,7 @@ internal sealed partial class CentralService(
     {
         try
         {
+            using var timer = Beat.Every(Beat.Second);
             for (var waited = 0L; ; waited += TickMs)
             {
                 foreach (var (key, input) in Current.Inputs.Where(one => !_inputs.ContainsKey(one.Key)))
@@ -114,7 +115,8 @@ internal sealed partial class CentralService(
                 Poll?.Invoke();
                 var offered = slot.Offered ?? (_isKnown ? _wanted : null);
                 var isSettled = _isKnown && offered == _wanted && (_error is null || waited < RetryMs);
-                if (offered is null || isSettled) await Task.Delay(TickMs, cancel);
+                if (isSettled && _error is null) await timer.WaitForNextTickAsync(cancel);
+                else if (offered is null || isSettled) await Task.Delay(TickMs, cancel);
                 else (waited, _error) = (0, await ApplyAsync(offered, cancel));
                 if (_isKnown && (_error is null || !MayAnonymize)) intake.Resume();
             }

@@ -202,7 +202,7 @@ internal sealed partial class EdgeInputs : IDisposable
     {
         if (!_isRestored) Array.ForEach(_losses, losses => losses.Restore());
         _isRestored = true;
-        using var timer = new PeriodicTimer(PauseBetweenLooks);
+        using var timer = Beat.Every(PauseBetweenLooks);
         try
         {
             while (await timer.WaitForNextTickAsync(cancel))

@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Massif.Domain;
 using Massif.Get.Framing.Relp;
+using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Settings;
 
@@ -22,7 +23,8 @@ internal sealed class EnrolledInput(RelpOptions options, InputContext context) :
 
     public override async Task RunAsync(CancellationToken cancel)
     {
-        await using var sweep = new Timer(_ => CloseWhere(key => _agents.Find(key) is null, CloseReason.NotEnrolled), null, 1_000, 1_000);
+        await using var sweep = Beat.Time.CreateTimer(
+            _ => CloseWhere(key => _agents.Find(key) is null, CloseReason.NotEnrolled), null, Beat.Second, Beat.Second);
         await base.RunAsync(cancel);
     }
 

@@ -52,9 +52,10 @@ internal sealed class EdgeAgents
     public Service Reporting(Func<ConfigurationStatus?> own) => new("inventory", async cancel =>
     {
         (uint? Epoch, ConfigurationStatus? Own) reported = default;
+        using var timer = Beat.Every(Beat.Second);
         for (long second = 0, due = 0; !cancel.IsCancellationRequested; second++)
         {
-            await Task.Delay(1_000, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Beat.PassAsync(timer, cancel);
             if (second % ReportSeconds == 0) Server.AllowRepeats();
             var current = (_link.View?.Certificate.Manifest.Epoch, own()); // The cores forget the reports when an epoch ends.
             if (second < due && current == reported) continue;

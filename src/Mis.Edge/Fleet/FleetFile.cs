@@ -14,9 +14,10 @@ internal static class FleetFile
         var saved = link.View = File.Exists(path) ? ApiJson.TryRead<FleetView>(File.ReadAllBytes(path)) : null;
         return new("fleet-file", async cancel =>
         {
+            using var timer = Beat.Every(Beat.Second);
             while (!cancel.IsCancellationRequested)
             {
-                await Task.Delay(500, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Beat.PassAsync(timer, cancel);
                 if (link.View is not { } view || ReferenceEquals(view, saved)) continue;
                 AtomicFile.Write(path, ApiJson.Write(view), isPrivate: true);
                 saved = view;

@@ -56,7 +56,7 @@ internal sealed class GeoIpWatch(IReadOnlyList<GeoIpFile> files, ILogger logger)
 
     private async Task WatchAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Interval);
+        using var timer = Beat.Every(Interval);
         while (await timer.WaitForNextTickAsync(cancel)) Refresh();
     }
 }

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Hosting;
 
 namespace Massif.Outputs.Reports;
 
@@ -16,7 +17,7 @@ internal sealed class ReportService(
     // The polls go on during a slow report, also across epochs: other tenants need them, and they show that it can send.
     public async Task RunAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(PollInterval);
+        using var timer = Beat.Every(PollInterval);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var closing = new List<Task>();
         try
