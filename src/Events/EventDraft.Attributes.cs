@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using Massif.Events.Columns;
+using System.Runtime.Intrinsics;
 
 namespace Massif.Events;
 
@@ -141,7 +141,7 @@ public sealed partial class EventDraft
         }
 
         var at = _attributesLength;
-        if (at + length + PaddedBuffer.Padding > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
+        if (at + length + Vector256<byte>.Count > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
         BinaryPrimitives.WriteInt32LittleEndian(_attributes.AsSpan(at), kind | (name.Length << 8) | (value.Length << 16));
         CopyToAttributes(name, at + AttributeReader.HeadLength);
         CopyToAttributes(value, at + AttributeReader.HeadLength + name.Length);
@@ -149,12 +149,13 @@ public sealed partial class EventDraft
         _fieldBytes += length;
     }
 
-    // Spare bytes follow the line, so its parts can be copied in whole vectors.
+    // Spare bytes follow the line, so a short part of it can be copied as one vector.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void CopyToAttributes(ReadOnlySpan<byte> text, int at)
     {
         ref var source = ref MemoryMarshal.GetReference(text);
-        if ((nuint)Unsafe.ByteOffset(in _area[0], in source) >= (nuint)_rawLength) text.CopyTo(_attributes.AsSpan(at));
-        else PaddedBuffer.CopyPadded(ref source, ref _attributes[at], text.Length);
+        var isInLine = (nuint)Unsafe.ByteOffset(in _area[0], in source) < (nuint)_rawLength;
+        if (isInLine && text.Length <= Vector256<byte>.Count) Vector256.LoadUnsafe(ref source).StoreUnsafe(ref _attributes[at]);
+        else text.CopyTo(_attributes.AsSpan(at));
     }
 }
