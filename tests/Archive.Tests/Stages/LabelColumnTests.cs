@@ -69,7 +69,7 @@ public sealed class LabelColumnTests(LabelColumnTests.Archives archives) : IClas
     public void Parts_list_groups_in_the_order_of_their_bytes()
     {
         var random = new Random(1);
-        var keys = Enumerable.Range(0, 3_000).Select(_ => new string('k', 20 * random.Next(4)) + random.GetString("ab\0", 6)).ToList();
+        var keys = Enumerable.Range(0, 3_000).Select(_ => new string('k', 20 * random.Next(4)) + random.GetString("ab\0", 12)).ToList();
         var run = new StageRun(StagePlan.Parse("stats count() by key", new()), 10, null, _ => { });
         var part = StageRig.Batches(keys.Select(key => $"key={key}")).Index().Aggregate(run, StageRig.Feed).ToPart(isCanonical: true);
 
