@@ -27,6 +27,7 @@ internal static class EverydayBenchmark
         }
 
         var name = $"{Name}: {SpreadRate} lines/s over {SpreadEdges * AgentsPerEdge} agents and {SpreadEdges} edges";
+        run.Request.Progress($"{Name}: enrolling the agents");
         using var wide = BenchDomain.CreateDefault(run.Request, SpreadEdges);
         var agents = await BenchAgents.StartWithDomainAsync(wide, AgentsPerEdge, cancel);
         var spread = new Site(wide, agents.Listeners, wide.Processes.Concat(agents.Processes).ToDictionary(), Peer: null);

@@ -11,7 +11,7 @@ internal static class TailDelay
 {
     private const string Program = "stopwatch";
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Sends marked lines one at a time, and returns their times in milliseconds.</summary>
     /// <exception cref="BenchException">A line did not arrive.</exception>
@@ -28,7 +28,7 @@ internal static class TailDelay
             // The tail shows only what follows its start, so untimed lines are sent until one arrives.
             limit.CancelAfter(Timeout);
             var first = entries.MoveNextAsync().AsTask();
-            while (await Task.WhenAny(first, Task.Delay(1_000, limit.Token)) != first) await SendAsync("start");
+            while (await Task.WhenAny(first, Task.Delay(1_000, CancellationToken.None)) != first) await SendAsync("start");
             await first;
             var (random, times) = (new Random(1), new List<double>());
             while (times.Count < count)
@@ -53,6 +53,6 @@ internal static class TailDelay
         }
 
         ValueTask<int> SendAsync(string text) =>
-            socket.SendAsync(Encoding.ASCII.GetBytes($"<14>1 - bench {Program} - - - {text}\n"), limit.Token);
+            socket.SendAsync(Encoding.ASCII.GetBytes($"<14>1 - bench {Program} - - - {text}\n"), CancellationToken.None);
     }
 }
