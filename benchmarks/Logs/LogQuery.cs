@@ -14,8 +14,11 @@ internal sealed record LogQuery(string Name, string Text, string LogsQl)
     [
         Count("count a range of integers", "labels.size:>80000", "size:>80000"),
         Count("count a value", "labels.account:user1234", "account:=user1234"),
-        new("top ten routes", "* | top 10 labels.route", "* | top 10 by (route)"),
-        new("top ten accounts with errors", "log.level:error | top 10 labels.account", "level:=error | top 10 by (account)"),
+        new("top ten routes", "* | top 10 labels.route | fields - percent", "* | top 10 by (route)"),
+        new(
+            "top ten accounts with errors",
+            "log.level:error | top 10 labels.account | fields - percent",
+            "level:=error | top 10 by (account)"),
         new(
             "total size by method",
             "* | stats sum(labels.size) as total by labels.method | sort total",
@@ -40,7 +43,7 @@ internal sealed record LogQuery(string Name, string Text, string LogsQl)
             Count("count a regular expression", "/after 4[0-9]+ ms/", "~\"after 4[0-9]+ ms\""),
             new(
                 "top ten paths with server errors",
-                "http.response.status_code:500 | top 10 url.path",
+                "http.response.status_code:500 | top 10 url.path | fields - percent",
                 """{app_name="nginx"} 'HTTP/1.1" 500' | extract '] "<_> <path> ' | top 10 by (path)"""),
             new(
                 "distinct addresses of failed logins",
