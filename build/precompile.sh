@@ -27,7 +27,7 @@ update_mirror() { # compiler, source directory, mirror
   local crossgen=$1 from=$2 to=$3 name directory runtime references=() told=
   while read -r name runtime directory; do
     # The list is in ascending order, and the compiler uses the first reference with a given name.
-    if [[ $runtime == 10.* ]]; then references=(-r "${directory:1:-1}/$runtime/*.dll" ${references[@]+"${references[@]}"}); fi
+    if [[ $runtime == 11.* ]]; then references=(-r "${directory:1:-1}/$runtime/*.dll" ${references[@]+"${references[@]}"}); fi
   done < <("$dotnet" --list-runtimes)
   mkdir -p "$to" || return
   for name in "${stale[@]}"; do

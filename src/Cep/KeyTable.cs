@@ -212,7 +212,7 @@ internal sealed class KeyTable
     public long DueOf(in Occurrence waiting)
     {
         const long Second = 1_000_000_000;
-        var begin = Math.Max(waiting.Time, waiting.Arrival - CorrelationEngine.AnswerDelayNanoseconds); // Its answer may be as late.
+        var begin = Math.Max(waiting.Time, waiting.Arrival - CorrelationLimits.AnswerDelayNanoseconds); // Its answer may be as late.
         return ((begin + _rule.WindowNanoseconds) / Second * Second) + Second;
     }
 

@@ -13,7 +13,6 @@ internal static class RuntimeSettings
     private static readonly (string Name, string Value)[] Edge =
     [
         ("DOTNET_TieredPGO", "1"),
-        ("DOTNET_TC_CallCountThreshold", "0x1388"),
         ("DOTNET_GCGen0MaxBudget", "0x800000"),
         ("DOTNET_GCConserveMemory", "7"),
     ];

@@ -97,7 +97,7 @@ internal sealed class ProcessBacktest : ICorrelationOutput
 
             // Each case is complete and in order, so none of its deadlines must wait for late events.
             var limits = new CorrelationLimits { CountsByArrival = true };
-            var engine = new CorrelationEngine(rules, limits) { LatestTime = end + CorrelationEngine.AnswerDelayNanoseconds };
+            var engine = new CorrelationEngine(rules, limits) { LatestTime = end + CorrelationLimits.AnswerDelayNanoseconds };
             foreach (var (number, (name, steps)) in cases.Index())
             {
                 var before = engine.Processes[0];

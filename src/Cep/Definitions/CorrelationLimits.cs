@@ -12,6 +12,12 @@ public sealed record CorrelationLimits
     public const long LatenessMax = 24 * 3_600 * 1_000_000_000L;
 
     /// <summary>
+    /// How long after its window a rule still waits for an event, in nanoseconds: 5 s. An event can be agreed seconds after its time,
+    /// because it waits in its edge until the batch is closed.
+    /// </summary>
+    public const long AnswerDelayNanoseconds = 5_000_000_000;
+
+    /// <summary>
     /// Whether live events count at their arrival, and replayed ones in separate tables for each edge, as below feature level 5.
     /// </summary>
     public bool CountsByArrival { get; init; }

@@ -19,12 +19,6 @@ namespace Massif.Cep;
 /// </remarks>
 public sealed class CorrelationEngine
 {
-    /// <summary>
-    /// How long after its window a rule still waits for an event, in nanoseconds: 5 s. An event can be agreed seconds after its time,
-    /// because it waits in its edge until the batch is closed.
-    /// </summary>
-    public const long AnswerDelayNanoseconds = 5_000_000_000;
-
     /// <summary>What alarms name for a channel that the domain does not have. No channel has this name.</summary>
     public const string OtherChannel = "(other)";
 
@@ -179,7 +173,8 @@ public sealed class CorrelationEngine
             if (_rules.HaveAbsence)
             {
                 foreach (var table in State.Live)
-                    if (table is not null && table.NextDue != KeyTable.Never) next = Math.Min(next, table.NextDue + AnswerDelayNanoseconds);
+                    if (table is not null && table.NextDue != KeyTable.Never)
+                        next = Math.Min(next, table.NextDue + CorrelationLimits.AnswerDelayNanoseconds);
             }
 
             return next == KeyTable.Never ? null : next;
@@ -192,7 +187,7 @@ public sealed class CorrelationEngine
         AdoptRules(output);
         State.Instances.OnTime(LatestTime);
         FlushFindings(output);
-        if (_rules.HaveAbsence) RaiseAbsent(State.Live, LatestTime - AnswerDelayNanoseconds, output);
+        if (_rules.HaveAbsence) RaiseAbsent(State.Live, LatestTime - CorrelationLimits.AnswerDelayNanoseconds, output);
         while (State.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) _publisher.Tell(alarm, output);
     }
 

@@ -18,7 +18,7 @@ internal sealed class EngineState
         (_rules, _limits, Streams, _total) = (rules, limits, streams, new(streams));
         _pool = new((int)Math.Min(limits.Occurrences / 4, limits.BytesInAll / 1024)); // At most 3% of the bytes.
         Open = new(limits.OpenAlarms);
-        Instances = new(rules, limits, CorrelationEngine.AnswerDelayNanoseconds);
+        Instances = new(rules, limits, CorrelationLimits.AnswerDelayNanoseconds);
         Live = new KeyTable?[rules.Rules.Length];
         foreach (var edge in edges)
         {

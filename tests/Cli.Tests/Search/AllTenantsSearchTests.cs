@@ -56,7 +56,7 @@ public sealed class AllTenantsSearchTests
     public async Task Values_are_not_added_if_a_tenant_returns_only_some()
     {
         var acme = new ScriptedPages("""{"values":[{"value":"ann","count":5}],"different":20000}""");
-        var answer = await Join(acme, new()).SearchAsync(new() { Kind = SearchKind.Values }, default);
+        var answer = await Join(acme, new("""{"values":[],"different":0}""")).SearchAsync(new() { Kind = SearchKind.Values }, default);
         Assert.Null(answer.Json);
         Assert.StartsWith("tenant acme has too many values", answer.Error, StringComparison.Ordinal);
     }

@@ -101,7 +101,7 @@ internal sealed class RuleRun : ICorrelationOutput
 
         if (_waits && time / Second > _lastSecond) Send(); // The wait of these events begins before the time moves on.
         _now = Math.Max(_now, time);
-        _engine.LatestTime = _now + CorrelationEngine.AnswerDelayNanoseconds; // Nothing is late here.
+        _engine.LatestTime = _now + CorrelationLimits.AnswerDelayNanoseconds; // Nothing is late here.
         _probes.Advance(new Instant(_now));
         ReadAlerts();
         if (!_waits || _now / Second == _lastSecond) return;

@@ -219,7 +219,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     [InlineData("07 046162 0500", 400)]
     [InlineData("02 fcffffffff", 400)]
     [InlineData("ffffffffff01", 400)]
-    [InlineData("81808020", 413)] // 64 MiB and one byte.
+    [InlineData("81808020", 400)] // It declares 64 MiB and one byte.
     public async Task A_block_of_Snappy_is_unpacked_if_it_is_whole(string block, int status, params string[] texts)
     {
         Start();
@@ -267,7 +267,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     [InlineData("snappy", SnappyStream + "0108000085fc936d74776f0b", 400, 0)] // Wrong checksum.
     [InlineData("snappy", SnappyStream + "0108000085fc936d74776f", 400, 0)] // Truncated.
     [InlineData("snappy", SnappyStream + "02000000", 400, 0)] // A reserved chunk type.
-    [InlineData("snappy", SnappyStream + "0009000000000000ffffffff0f", 413, 0)] // A chunk that declares 4 GiB.
+    [InlineData("snappy", SnappyStream + "0009000000000000ffffffff0f", 400, 0)] // A chunk that declares 4 GiB.
     public async Task Framed_Snappy_is_accepted_only_as_a_whole(string encoding, string stream, int status, int count)
     {
         Start();

@@ -82,7 +82,7 @@ public sealed class LokiTests
     public async Task A_Snappy_bomb_is_rejected_by_its_length()
     {
         await using var edge = new ShipperEdge();
-        Assert.Equal(413, (await edge.PostAsync((LokiPath, Protobuf, [0xff, 0xff, 0xff, 0xff, 7, 0]))).Status);
+        Assert.Equal(413, (await edge.PostAsync((LokiPath, Protobuf, Snappier.Snappy.CompressToArray(new byte[65 << 20])))).Status);
     }
 
     [Fact]
