@@ -5124,6 +5124,7 @@ components:
           description: The custodian's index.
         value:
           type: string
+          contentEncoding: base64
           description: The value.
     CoreDraw:
       type: object
@@ -5275,11 +5276,13 @@ components:
           description: The ID of the round that produced the current sharing.
         wrap:
           type: string
+          contentEncoding: base64
           description: The wrapped key.
         commitments:
           type: array
           items:
             type: string
+            contentEncoding: base64
           description: The commitments that verify the decryption shares.
         cores:
           type: array
@@ -5306,6 +5309,7 @@ components:
           description: The verified shares, until there are enough.
         value:
           type: string
+          contentEncoding: base64
           description: Its 32 random bytes. Absent until f + 1 custodians have contributed.
     CustodyRead:
       type: object
@@ -5336,12 +5340,15 @@ components:
           description: Identifies the read; at most 128 characters.
         wrap:
           type: string
+          contentEncoding: base64
           description: The wrapped key.
         reader_key:
           type: string
+          contentEncoding: base64
           description: The raw one-time X25519 key to which answers are sealed.
         manifest_hash:
           type: string
+          contentEncoding: base64
           description: SHA-256 of the manifest.
     CustodyState:
       type: object
@@ -5397,17 +5404,21 @@ components:
           type: array
           items:
             type: string
+            contentEncoding: base64
           description: The Feldman commitments.
         proof:
           type: string
+          contentEncoding: base64
           description: Proves knowledge of the secret.
         ephemeral:
           type: string
+          contentEncoding: base64
           description: The public key that encrypts the sub-shares, with a proof of knowledge.
         shares:
           type: array
           items:
             type: string
+            contentEncoding: base64
           description: The encrypted sub-shares, in the order of the inboxes.
     DecisionProof:
       type: object
@@ -7891,6 +7902,7 @@ components:
           type: array
           items:
             type: string
+            contentEncoding: base64
           description: The f + 1 Feldman commitments. The first is the public key.
         round:
           $ref: '#/components/schemas/SharingRound'
@@ -7999,9 +8011,11 @@ components:
           description: How many shares make a signature.
         modulus:
           type: string
+          contentEncoding: base64
           description: The RSA modulus. The exponent is 65537.
         generator:
           type: string
+          contentEncoding: base64
           description: The base of the holders' verifiers.
         holders:
           type: array
@@ -8018,12 +8032,15 @@ components:
           description: The ID of its core.
         recipient:
           type: string
+          contentEncoding: base64
           description: The custodian's X25519 key.
         verifier:
           type: string
+          contentEncoding: base64
           description: The public value against which its signature shares are verified.
         share:
           type: string
+          contentEncoding: base64
           description: Its key share, encrypted to the recipient.
     SigningResponse:
       type: object

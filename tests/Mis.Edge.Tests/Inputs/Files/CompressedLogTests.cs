@@ -44,6 +44,7 @@ public sealed class CompressedLogTests : IDisposable
         File.WriteAllBytes(_home["app.log"], text.GetBytes("read before\n"));
         await ReadAllAsync();
         File.WriteAllBytes(_home[copy], PackedLogs.GzipOf(text.GetBytes("read before\nnot read before\n")));
+        using var deleted = File.OpenHandle(_home["app.log"]); // Otherwise the next marker file may get its number.
         File.Delete(_home["app.log"]);
         Assert.Empty(await ReadAllAsync());
         Assert.Empty(await ReadAllAsync());
