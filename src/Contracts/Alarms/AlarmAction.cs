@@ -84,7 +84,7 @@ public sealed partial record AlarmAction(AlarmVerb Verb)
 
     private const int WorkBytes = 400; // On one alarm, without a comment.
 
-    private const string TimeForm = "yyyy-MM-dd'T'HH:mm:ss'Z'";
+    private const string TimeForm = SignedTime.Format;
 
     /// <summary>Gets the ids of the alarms, 32 hex digits each. An exception names the alarm from which it was made.</summary>
     public IReadOnlyList<string> Alarms { get; init; } = [];
@@ -131,7 +131,7 @@ public sealed partial record AlarmAction(AlarmVerb Verb)
             Alarms = verb == AlarmVerb.Unexcept ? [] : ReadAlarms(root, verb == AlarmVerb.Except ? 1 : AlarmsMax),
             Text = verb is AlarmVerb.Comment or AlarmVerb.Except || root.Has("text") ? ReadText(root) : null,
             To = verb == AlarmVerb.Assign && root.Has("to") ? root.Text("to", pattern: Person.Form(), allowed: Person.NameForm) : null,
-            Until = ends ? root.Value("until", ReadTime, "a time like 2027-01-31T12:00:00Z") : null,
+            Until = ends ? root.Value("until", SignedTime.Parse, "a time like 2027-01-31T12:00:00Z") : null,
             Verdict = verb == AlarmVerb.Close && root.Has("verdict") ? root.Enum<AlarmVerdict>("verdict") : null,
             IsExact = verb == AlarmVerb.Except && root.Flag("exact", false),
             Rule = verb == AlarmVerb.Except ? root.Text("rule") : null,
@@ -263,11 +263,6 @@ public sealed partial record AlarmAction(AlarmVerb Verb)
 
         return key;
     }
-
-    private static DateTimeOffset? ReadTime(string text) => DateTimeOffset.TryParseExact(
-        text, TimeForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var time)
-        ? time
-        : null;
 
     [GeneratedRegex(@"^[0-9a-f]{32}\z")]
     private static partial Regex IdForm();

@@ -55,6 +55,7 @@ public sealed record ReportDefinition(
     /// <summary>Returns the minutes since midnight of a time such as 06:00; null for any other text.</summary>
     public static int? ParseTime(string text) =>
         TimeOnly.TryParseExact(text, ["H:mm", "H:mm:ss"], CultureInfo.InvariantCulture, DateTimeStyles.AllowWhiteSpaces, out var time)
+        && !text.TrimStart().StartsWith("24", StringComparison.Ordinal) // Cores of earlier releases refuse it.
             ? (time.Hour * 60) + time.Minute
             : null;
 

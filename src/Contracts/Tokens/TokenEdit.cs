@@ -9,7 +9,7 @@ namespace Massif.Contracts;
 /// <param name="Created">The new token; null to revoke it.</param>
 public sealed record TokenEdit(string Name, QueryToken? Created = null)
 {
-    private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss'Z'";
+    private const string TimeFormat = SignedTime.Format;
 
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     /// <param name="text">The text.</param>
@@ -48,12 +48,7 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
             else map.Error(item, "is not the name of a channel", DomainNames.Format);
         }
 
-        var expires = map.Value("expires", ReadTime, "a time such as 2026-12-01T08:00:00Z", required: false);
+        var expires = map.Value("expires", SignedTime.Parse, "a time such as 2026-12-01T08:00:00Z", required: false);
         return new(name, hash ?? "", channels, expires, knowsAlarms && map.Flag("alarms", fallback: false) ? true : null);
     }
-
-    private static DateTimeOffset? ReadTime(string text) =>
-        DateTimeOffset.TryParseExact(text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time
-            : null;
 }

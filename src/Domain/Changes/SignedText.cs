@@ -241,6 +241,7 @@ public sealed record SignedText(
 
     private static DateTimeOffset? ParseTime(string text) => DateTimeOffset.TryParseExact(
         text, TimeForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var time)
+        && !text.Contains("T24", StringComparison.OrdinalIgnoreCase) // As in SignedTime.
         ? time
         : null;
 

@@ -14,7 +14,7 @@ public sealed partial record StateAttestation(
     DateTimeOffset Time, string State, string Description, IReadOnlyDictionary<string, string> Signatures)
 {
     private const string Restored = "restored from the backup of ";
-    private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss'Z'";
+    private const string TimeFormat = SignedTime.Format;
     private const int MaxNoted = 32;
 
     /// <summary>Returns the SHA-256 of a description in hex.</summary>
@@ -29,8 +29,7 @@ public sealed partial record StateAttestation(
     {
         if (notes is not [var first, var second, ..] || !first.StartsWith(Restored, StringComparison.Ordinal)
             || Hashes().Match(second) is not { Success: true } hashes
-            || !DateTimeOffset.TryParseExact(
-                first[Restored.Length..], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time))
+            || SignedTime.Parse(first[Restored.Length..]) is not { } time)
         {
             return null;
         }

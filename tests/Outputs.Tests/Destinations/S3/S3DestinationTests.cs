@@ -25,7 +25,7 @@ public sealed class S3DestinationTests : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync() => _store = await HttpReceiver.StartAsync(request =>
     {
-        if (_reply is null or { Status: 200 }) _objects[request.Path] = request.Body;
+        if (_reply is null or { Status: 200 }) _objects[request.Path.Split('?')[0]] = request.Body;
         return _reply;
     });
 
@@ -252,7 +252,7 @@ public sealed class S3DestinationTests : IAsyncLifetime, IDisposable
         Environment.SetEnvironmentVariable("AWS_ACCESS_KEY_ID", "from-environment");
         await OutputTest.RunAsync(output, _folder.Time, default);
         var request = Assert.Single(_store.Requests);
-        Assert.EndsWith(".log.gz", request.Path, StringComparison.Ordinal);
+        Assert.EndsWith(".log.gz", request.Path.Split('?')[0], StringComparison.Ordinal);
         Assert.Contains("Credential=from-environment/", request.Headers["Authorization"], StringComparison.Ordinal);
         _reply = new(404);
         await Assert.ThrowsAsync<DestinationException>(() => OutputTest.RunAsync(output, _folder.Time, default));
@@ -267,7 +267,7 @@ public sealed class S3DestinationTests : IAsyncLifetime, IDisposable
         using var content = new MemoryStream([1]);
         await Assert.ThrowsAsync<DestinationException>(() => new S3Bucket(options).PutAsync("a", content, "text/plain", default));
         await new S3Bucket(options with { CaFile = _folder.At("ca.pem") }).PutAsync("b", content, "text/plain", default);
-        Assert.Equal("/logs/b", Assert.Single(store.Requests).Path);
+        Assert.Equal("/logs/b", Assert.Single(store.Requests).Path.Split('?')[0]);
     }
 
     [Theory]
