@@ -24,14 +24,14 @@
 - name: 'H1: a burst waits'
   patches:
     - file: src/Mis.Edge/Streams/EdgeStream.cs
-      find: ' || _batch.Count >= PacedEventsMax'
+      find: ' || BatchPace.IsLarge(_batch.Count, _batch.Bytes)'
       replace: ''
   test: PacedRoundTests.A_burst_in_a_trickle_does_not_wait
 
 - name: 'H2: a part has an event without its mark'
   patches:
     - file: src/Mis.Edge/Streams/EdgeStream.cs
-      find: ' && !mark.IsSet)'
+      find: ' && !isReread)'
       replace: ')'
   test: PacedSenderTests.A_marked_message_is_durable_only_with_its_batch_and_delays_no_other_acknowledgment
 
@@ -51,8 +51,8 @@
 
 - name: 'H3: the batches of a round have different times'
   patches:
-    - file: src/Mis.Edge/Streams/EdgeStream.cs
-      find: 'Math.Min(round.Value.Time, now.WallNanoseconds)'
+    - file: src/Mis.Edge/Quiet/BatchPace.cs
+      find: 'Math.Min(Time, now.WallNanoseconds)'
       replace: '0'
   test: PacedRoundTests.A_trickle_makes_one_cut_in_a_period_with_any_number_of_edges
 

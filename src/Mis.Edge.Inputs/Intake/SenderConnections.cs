@@ -40,10 +40,11 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
     public int CountedBytes { get; set; }
 
     /// <summary>Notes a question. Returns whether it is an agent's, which goes on sending while it waits for the answer.</summary>
+    /// <remarks>A question without new messages shows that the agent has stopped for a response.</remarks>
     /// <param name="batch">The number of the next batch.</param>
     public bool CanWaitFor(ulong batch)
     {
-        if (framing is not RelpFraming { AgentName: not null } session) return false;
+        if (framing is not RelpFraming { AgentName: not null } session || session.Frames == _askedFrames) return false;
         if (_awaited.Batch != batch) _awaited = (batch, _askedFrames);
         _askedFrames = session.Frames;
         return _askedFrames - _awaited.Before < PatientMessages;

@@ -68,6 +68,9 @@ internal sealed class RelpReplies : IReplies
             bytes = bytes[_session.Read(bytes.Span, _answers)..];
             var hasMessages = _answers.Exists(Acknowledges);
             var durable = hasMessages ? _sink.Durable(_connection) : Task.CompletedTask;
+
+            // The agent stops until its claim is answered, which follows the acknowledgments. So they must not wait for a round.
+            if (Claim is not null && _answers.Exists(IsClaim)) _ = _sink.Durable(_connection);
             foreach (var answer in _answers)
             {
                 if (Interlocked.Add(ref _pollBytes, answer.Request.Length) > PollBytesMax) return CloseReason.ProtocolError;
@@ -92,6 +95,9 @@ internal sealed class RelpReplies : IReplies
 
     private static bool Acknowledges(RelpAnswer answer) =>
         answer.Kind == RelpAnswerKind.Accepted || (answer.Kind == RelpAnswerKind.Poll && answer.Request.Span.SequenceEqual(RelpClaim.Sync));
+
+    private static bool IsClaim(RelpAnswer answer) =>
+        answer.Kind == RelpAnswerKind.Poll && RelpClaim.OriginIn(answer.Request.Span) is not null;
 
     private async Task SendAsync(CancellationToken closed)
     {

@@ -6,7 +6,11 @@ namespace Massif.Mis.Edge.Quiet;
 /// <summary>A moment at which all edges close their small batches, so that the cores order them together.</summary>
 /// <param name="Due">When it is on this machine.</param>
 /// <param name="Time">Its time, in nanoseconds since 1970 UTC.</param>
-internal readonly record struct Round(Instant Due, long Time);
+internal readonly record struct Round(Instant Due, long Time)
+{
+    /// <summary>Returns the time of a batch that is closed. All get that of the round, so they are each other's watermarks (H3).</summary>
+    public long TimeOf(long trusted, in ClockReading now) => Math.Max(trusted, Math.Min(Time, now.WallNanoseconds));
+}
 
 /// <summary>Decides whether a small bulk batch leaves at once or waits for the next round (H1).</summary>
 /// <remarks>Agreement has a fixed price. So the edges of a domain together send one batch per period outside of the rounds.</remarks>
@@ -17,11 +21,15 @@ internal sealed class BatchPace(int periodMilliseconds)
     public const int BurstBatches = 32;
 
     private const int EdgeBurstMin = 2;
+    private const int LargeEvents = 512, LargeBytes = 256 * 1024;
 
     private Instant? _paidUntil;
 
     /// <summary>Gets or sets the number of edges in the domain; 0 while its feature level has no rounds.</summary>
     public int Edges { get; set; }
+
+    /// <summary>Returns whether a batch is worth a round of its own.</summary>
+    public static bool IsLarge(int events, int bytes) => events >= LargeEvents || bytes >= LargeBytes;
 
     /// <summary>Returns the round for a batch that begins now; null if it need not wait.</summary>
     public Round? RoundFor(in ClockReading now)

@@ -15,7 +15,6 @@ internal sealed class EdgeStream(
 {
     private const int PromptBatchesMax = 4, LaggingBatches = 12, PartedBatchesMax = 32;
     private const int LargeBatchBytes = 64 * 1024; // Unpacked; a busy edge reaches it at about 10,000 events/s.
-    private const int PacedEventsMax = 512, PacedBytesMax = 256 * 1024; // Such a batch is worth a round of its own.
 
     private readonly BatchBuilder _batch = new();
     private readonly ClosedBatches _closed = new(source, packers, counters);
@@ -99,21 +98,22 @@ internal sealed class EdgeStream(
     /// <param name="trusted">The trusted time, nanoseconds since 1970 UTC.</param>
     /// <param name="now">The time.</param>
     /// <param name="mark">The mark that is stored with the batch of the event.</param>
-    public void Add(EventDraft draft, long trusted, in ClockReading now, in SourceMark mark = default)
+    /// <param name="isReread">Whether its input reads it again after a crash, unless its batch is stored.</param>
+    public void Add(EventDraft draft, long trusted, in ClockReading now, in SourceMark mark = default, bool isReread = false)
     {
         if (_round?.Due <= now.Now) Close(_lastTrusted, now);
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
         OnAdded(draft.Parser, mark, trusted, now);
-        if (IsForPart(mark)) Parts!.Add(draft);
+        if (IsForPart(isReread || mark.IsSet)) Parts!.Add(draft);
     }
 
     /// <summary>Adds an event that is encoded already, in the same way as a draft.</summary>
-    public void Add(in EventView view, long trusted, in ClockReading now, in SourceMark mark = default)
+    public void Add(in EventView view, long trusted, in ClockReading now, in SourceMark mark = default, bool isReread = false)
     {
         if (_round?.Due <= now.Now) Close(_lastTrusted, now);
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
         OnAdded(view.Parser, mark, trusted, now);
-        if (IsForPart(mark)) Parts!.Add(view);
+        if (IsForPart(isReread || mark.IsSet)) Parts!.Add(view);
     }
 
     /// <summary>Stores marks that belong to no event. The next batch repeats them for the cores and the other machine of a pair.</summary>
@@ -204,9 +204,8 @@ internal sealed class EdgeStream(
         if (_batch.Count == 0) return;
         pace.OnClosed(now.Now);
 
-        // The batches of a round have one time, so they are each other's watermarks.
         if (round is null) requestWatermark(trusted);
-        else trusted = Math.Max(trusted, Math.Min(round.Value.Time, now.WallNanoseconds));
+        else trusted = round.Value.TimeOf(trusted, now);
         Publish(_batch, tenant: 0, _marks.Take(), wasHeld: round is not null, now with { WallNanoseconds = trusted });
         _closedEvents += _batch.Count;
         _batch.Reset();
@@ -222,12 +221,11 @@ internal sealed class EdgeStream(
         _lastTrusted = trusted;
 
         // The cores act on an edge's own events, such as the result of a command.
-        if (parser == EventParser.Internal || _isPublishing || _batch.Count >= PacedEventsMax || _batch.Bytes >= PacedBytesMax)
-            _round = null;
+        if (parser == EventParser.Internal || _isPublishing || BatchPace.IsLarge(_batch.Count, _batch.Bytes)) _round = null;
     }
 
-    // After a crash, a marked event is read again, because its mark is stored only with the batch.
-    private bool IsForPart(in SourceMark mark) => _isPublishing || (_round is not null && Parts is not null && !mark.IsSet);
+    // Marks are stored only with the batch, so a part would repeat what is read again.
+    private bool IsForPart(bool isReread) => _isPublishing || (_round is not null && Parts is not null && !isReread);
 
     private bool WaitsForRound(long trusted, Instant now)
     {

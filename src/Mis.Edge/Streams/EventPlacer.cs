@@ -21,7 +21,7 @@ internal sealed class EventPlacer(EdgeStreams streams, TenantPauses pauses, Repe
     public void AddBulk(TenantPath tenant, in EventView view, InputState input, in SourceMark mark, long batchTime, in ClockReading now)
     {
         input.HasMarks |= mark.IsSet;
-        if (tenant.IsOwner) streams.Bulk.Add(view, batchTime, now, mark);
+        if (tenant.IsOwner) streams.Bulk.Add(view, batchTime, now, mark, input.HasMarks);
         else if (pauses.Charge(tenant, now.Now)) streams.Bulk.AddServed(tenant.Number, view, batchTime, now, mark);
     }
 
@@ -29,20 +29,21 @@ internal sealed class EventPlacer(EdgeStreams streams, TenantPauses pauses, Repe
     public void AddOfMessage(TenantPath tenant, EventDraft draft, InputState input, in SourceMark mark, long batchTime, in ClockReading now)
     {
         input.HasMarks |= mark.IsSet;
-        if (!mark.IsSet) Add(tenant, draft, batchTime, now);
+        if (!mark.IsSet) Add(tenant, draft, batchTime, now, isReread: input.HasMarks);
         else if (streams.Of(draft.Channel).Source.Marks.Covers(mark)) input.Repeats.Add();
-        else Add(tenant, draft, batchTime, now, repeats.MayStore(mark, tenant.Pipeline) ? mark : default);
+        else Add(tenant, draft, batchTime, now, repeats.MayStore(mark, tenant.Pipeline) ? mark : default, isReread: true);
     }
 
     /// <summary>Adds an event to the stream of its channel.</summary>
-    public void Add(TenantPath tenant, EventDraft draft, long batchTime, in ClockReading now, in SourceMark mark = default)
+    public void Add(
+        TenantPath tenant, EventDraft draft, long batchTime, in ClockReading now, in SourceMark mark = default, bool isReread = false)
     {
         var stream = streams.Of(draft.Channel);
         Overflowed |= !Accepts && stream == streams.Bulk;
         if (tenant.IsOwner)
         {
             if (stream != streams.Bulk) pauses.Charge(tenant, now.Now); // The cores pace only the bulk stream by credit.
-            stream.Add(draft, batchTime, now, mark);
+            stream.Add(draft, batchTime, now, mark, isReread);
         }
         else if (pauses.Charge(tenant, now.Now))
         {

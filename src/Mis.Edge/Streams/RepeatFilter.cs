@@ -51,6 +51,7 @@ internal sealed class RepeatFilter(EdgeStreams streams)
     /// <param name="mark">The mark for the spool; not set if the domain does not have marks.</param>
     public bool TryAdmit(InputState input, string? tenant, in SourceMark given, out SourceMark mark)
     {
+        input.HasMarks = true; // Now, because only the last record of a message gets its mark.
         mark = _isOn ? given with { Origin = StoredOrigin(input, tenant, given.Origin) } : default;
         if (!mark.IsSet) return true;
         if (mark.Number > NumberInAllStreams(mark.Origin) && _admitted.Advance(mark)) return true;

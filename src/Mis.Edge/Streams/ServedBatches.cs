@@ -50,6 +50,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchPace pace, Action<lon
     private OpenBatch? _last; // Events of one tenant often follow each other.
     private bool _wasPrompt;
     private bool _coresLag;
+    private long _lastTime; // Of the last batch. Its round can be later than the trusted time, which advances only with events.
     private int _openBytes;
     private int _awaited; // The open batches for which a sender waits.
     private Instant? _pausedUntil;
@@ -93,6 +94,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchPace pace, Action<lon
         _openBytes += batch.MemoryBytes;
         Events++;
         if (view.Parser == EventParser.Internal) Hurry(batch, now.Now); // The cores act on an edge's own events.
+        if (batch.Round is not null && BatchPace.IsLarge(batch.Events.Count, batch.Events.BatchBytes)) EndRounds();
         if (batch.IsFull) Close(batch, trusted, now);
         while (_openBytes > MaxOpenBytes) Close(_open.First!.Value, trusted, now);
     }
@@ -147,6 +149,13 @@ internal sealed class ServedBatches(BatchTimer timer, BatchPace pace, Action<lon
         else if (batch.IsQuiet) _paced.AddLast(batch.AsPrompt);
     }
 
+    // The oldest batch goes first, so none may wait in front of a large one.
+    private void EndRounds()
+    {
+        foreach (var batch in _open) batch.Round = null;
+        while (_paced.First?.Value is { } first) Hurry(first, first.Since);
+    }
+
     private void Hurry(OpenBatch batch, Instant since)
     {
         if (!batch.IsQuiet || batch.AsPrompt.List == _prompt) return;
@@ -158,7 +167,9 @@ internal sealed class ServedBatches(BatchTimer timer, BatchPace pace, Action<lon
     private void Close(OpenBatch batch, long trusted, in ClockReading now)
     {
         pace.OnClosed(now.Now);
-        if (!(batch.Round?.Due <= now.Now)) requestWatermark(trusted);
+        if (batch.Round is { } round && round.Due <= now.Now) trusted = round.TimeOf(trusted, now);
+        else requestWatermark(trusted);
+        _lastTime = trusted = Math.Max(trusted, Math.Min(_lastTime, now.WallNanoseconds));
         batch.AsPrompt.List?.Remove(batch.AsPrompt);
         _open.Remove(batch.AsOpen);
         if (batch.IsAwaited) _awaited--;

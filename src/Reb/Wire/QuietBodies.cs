@@ -5,7 +5,7 @@ namespace Massif.Reb.Wire;
 
 /// <summary>From an edge to the replicas: it needs the promises of the other edges.</summary>
 /// <param name="WantsToHold">Set only by release 0.4.0, and ignored.</param>
-/// <param name="Known">Set only by release 0.4.0, and ignored.</param>
+/// <param name="Known">The digest of the last notice. Only release 0.4.0 reads it.</param>
 /// <param name="Watermark">The watermark for which its open batch will wait, in nanoseconds since 1970 UTC; 0 for none.</param>
 public readonly record struct QuietRequest(bool WantsToHold, Digest Known, long Watermark)
 {

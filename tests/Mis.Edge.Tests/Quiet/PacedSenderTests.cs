@@ -110,6 +110,29 @@ public sealed class PacedSenderTests : IDisposable
     }
 
     [Fact]
+    public void No_record_of_a_marked_envelope_is_in_a_part()
+    {
+        var before = LastBatch;
+        var envelope = """{"Records":[{"eventName":"a"},{"eventName":"b"}]}"""u8.ToArray();
+        _edge.Step(new(EdgeInputKind.Message, InputNumber: _edge.NumberOf("r"), Bytes: envelope) { Mark = new(7, 1) });
+        _edge.Send(Own, "acknowledged");
+        _edge.Ask(Own, 1);
+        _edge.Pass(BatchDelay);
+        _edge.Restart();
+        Assert.Equal(["acknowledged"], _edge.Batches(before + 1)[0].Messages);
+    }
+
+    [Fact]
+    public void A_large_batch_of_a_served_tenant_waits_for_no_round()
+    {
+        var before = LastBatch;
+        _edge.Send(input: 1, "a line");
+        for (var i = 0; i < 600; i++) _edge.Send(input: 2, "a line");
+        _edge.Pass(10 * BatchDelay);
+        Assert.Equal([1, 600], _edge.Batches(before + 1).Select(batch => batch.Messages.Count));
+    }
+
+    [Fact]
     public void Served_tenants_share_the_rounds_unless_a_sender_waits()
     {
         var before = LastBatch;
@@ -126,6 +149,15 @@ public sealed class PacedSenderTests : IDisposable
         Assert.Equal([1], _edge.Answers());
         _edge.Pass(Period);
         Assert.Equal([10, 10], _edge.Batches(before + 1).Select(batch => batch.Messages.Count));
+    }
+
+    [Fact]
+    public void The_batch_of_a_served_tenant_has_the_time_of_its_round()
+    {
+        _edge.Pass(BatchDelay);
+        _edge.Send(input: 1, "a line");
+        _edge.Pass(Period);
+        Assert.Equal(0, _edge.Batches(LastBatch)[0].Header.WallNanoseconds % (Period * 1_000_000L));
     }
 
     public void Dispose() => _edge.Dispose();
