@@ -10,12 +10,12 @@ internal static class TestProgram
         ? (int)Type.GetType("Massif.Archive.Sql.SqlWorker, Massif.Archive", throwOnError: true)!.GetMethod("Run")!.Invoke(null, null)!
         : 0;
 
-    /// <summary>The settings of tests.runsettings suit this process. Its short-lived child processes optimize only hot code.</summary>
+    /// <summary>The settings of tests.runsettings suit this process. The programs that it starts get the defaults.</summary>
     [ModuleInitializer]
     internal static void ResetJitSettings()
     {
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", null);
-        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "0x1388");
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", null);
     }
 
     /// <summary>A node without keys asks the metadata service of its cloud. Neither a test nor a program that it starts may.</summary>
