@@ -27,7 +27,7 @@ internal sealed record LogQuery(string Name, string Text, string LogsQl)
 
     /// <summary>Returns the queries for a load of <see cref="VariedLines"/>.</summary>
     /// <remarks>
-    /// The last two have a filter, because all paths or addresses together exceed Massif's limits for exact results. VictoriaLogs parses
+    /// The last two avoid all paths and all addresses, whose numbers exceed Massif's limits for exact results. VictoriaLogs parses
     /// only the syslog header, so it selects by stream and phrase, and extracts the value from the remaining lines.
     /// </remarks>
     public static IReadOnlyList<LogQuery> Mixed(PreparedLoad load)
@@ -46,9 +46,9 @@ internal sealed record LogQuery(string Name, string Text, string LogsQl)
                 "http.response.status_code:500 | top 10 url.path | fields - percent",
                 """{app_name="nginx"} 'HTTP/1.1" 500' | extract '] "<_> <path> ' | top 10 by (path)"""),
             new(
-                "distinct addresses of failed logins",
-                "process.name:sshd event.outcome:failure | stats dc(source.ip)",
-                """{app_name="sshd"} "Failed password" | extract "from <ip> " | stats count_uniq(ip)"""),
+                "distinct ports of failed logins",
+                "process.name:sshd event.outcome:failure | stats dc(source.port)",
+                """{app_name="sshd"} "Failed password" | extract " port <port> " | stats count_uniq(port)"""),
         ];
     }
 
