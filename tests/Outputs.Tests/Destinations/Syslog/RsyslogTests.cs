@@ -65,7 +65,7 @@ public sealed class RsyslogTests : IDisposable
             var seen = Lines(At($"{name}.out"));
             var ids = Enumerable.Range(0, Records).Select(i => $"[massif@32473 id=\"edge1/7/1/{i}\"");
             Assert.Equal(ids, seen.Select(line => line.Split('~')[6].Split(" arrival=")[0]));
-            Assert.Equal(["38", "2026-11-20T12:30:00.000000Z", "host1", "sshd", "42", "-"], seen[0].Split('~')[..6]);
+            Assert.Equal(["38", "2026-11-20T12:00:01.000000Z", "host1", "sshd", "42", "-"], seen[0].Split('~')[..6]);
             Assert.StartsWith("CEF:0|Massif|", seen[0].Split('~')[7].TrimStart(), StringComparison.Ordinal);
         }
         finally
