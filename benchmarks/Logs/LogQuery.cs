@@ -21,8 +21,8 @@ internal sealed record LogQuery(string Name, string Text, string LogsQl)
             "level:=error | top 10 by (account)"),
         new(
             "total size by method",
-            "* | stats sum(labels.size) as total by labels.method | sort total",
-            "* | stats by (method) sum(size) as total | sort by (total)"),
+            "* | stats sum(labels.size) as total by labels.method | sort labels.method",
+            "* | stats by (method) sum(size) as total | sort by (method)"),
     ];
 
     /// <summary>Returns the queries for a load of <see cref="VariedLines"/>.</summary>
