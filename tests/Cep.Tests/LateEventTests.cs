@@ -54,6 +54,19 @@ public sealed class LateEventTests
     }
 
     [Fact]
+    public void An_event_between_two_attacks_merges_them_after_their_events_were_evicted()
+    {
+        var test = Start(TestBatches.Rule(threshold: 3, window: 10, close: 60), new() { Keys = 8 });
+        test.Take([.. Enumerable.Repeat(Late(Now - 100), 3), .. Enumerable.Repeat(Late(Now), 3)]);
+        test.Engine.LatestTime += Hour * Second;
+        for (var i = 0; i < 64; i++) test.Take(new TestEvent(Now + Hour, $"198.51.100.{i / 2}"));
+        test.Take(Late(Now - 50)).Engine.Finish(test);
+        Assert.Equal(
+            [(test.Alarms[1].Id, AlarmWithdrawal.Merged, 3), (test.Alarms[0].Id, AlarmWithdrawal.None, 7)],
+            test.Changes.Select(alarm => (alarm.Id, alarm.Timing.Withdrawal, alarm.Count)));
+    }
+
+    [Fact]
     public void A_late_event_that_breaks_a_sequence_withdraws_its_alarm()
     {
         var test = Start(InARow).Take(Succeeded(Now), Late(Now - 9), Late(Now - 5));

@@ -22,7 +22,7 @@
     - file: src/Cep/Engine/TimeCounting.cs
       find: 'next.Trigger.Time <= reach'
       replace: 'next.Trigger.Time > reach'
-  test: LateEventTests.An_event_between_two_attacks_merges_them
+  test: LateEventTests.An_event_between_two_attacks_merges_them_after_their_events_were_evicted
 - name: A broken sequence keeps its alarm
   patches:
     - file: src/Cep/Engine/AlarmRevision.cs

@@ -236,7 +236,7 @@
     - file: src/Cep/Instances/InstanceRevision.cs
       find: 'monitor.PassTime(history.Passed);'
       replace: ''
-  test: ProcessPropertyTests.Every_delivery_leaves_the_findings_of_the_live_log
+  test: LateProcessTests.A_late_event_that_is_no_response_leaves_the_violation
 
 - name: A revised case counts twice
   patches:

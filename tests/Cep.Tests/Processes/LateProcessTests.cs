@@ -48,6 +48,14 @@ public sealed class LateProcessTests
     }
 
     [Fact]
+    public void A_late_event_that_is_no_response_leaves_the_violation()
+    {
+        var rig = new ProcessRig(RuleOf(Timed));
+        Assert.Equal("due_soon g, true due_soon g, violated g", rig.Send("a") + rig.Wait(3_600));
+        Assert.Equal("", rig.SendLate("a", 50) + rig.Wait(3_600));
+    }
+
+    [Fact]
     public void A_backdated_event_does_not_withdraw_an_old_alarm()
     {
         var rig = new ProcessRig(RuleOf(Line));
