@@ -341,9 +341,10 @@ internal struct KeyWindow
         return inOrder;
     }
 
-    // Only tests, such as sequences, depend on the order of events with one time.
+    // Only answers and tests, such as sequences, depend on the order of events with one time.
     private readonly bool GoesBefore(in Occurrence item, int place, Rule rule) =>
-        rule.Kind == RuleKind.Test && item.WinsTieWith(_items[place]);
+        (rule.Kind == RuleKind.Test && item.WinsTieWith(_items[place]))
+        || (rule.Kind == RuleKind.Absence && item.WinsAnswerTieWith(_items[place]));
 
     private void MakeRoom(OccurrencePool pool)
     {

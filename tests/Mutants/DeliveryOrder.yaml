@@ -59,6 +59,24 @@
       find: 'Math.Max(waiting.Time, waiting.Arrival - '
       replace: 'Math.Min(waiting.Time, waiting.Arrival - '
   test: LateEventTests.A_late_event_gives_its_answer_time_to_arrive
+- name: An answer ends a wait of its second that reached an edge after it
+  patches:
+    - file: src/Cep/KeyWindow.cs
+      find: 'item.WinsAnswerTieWith(_items[place])'
+      replace: 'item.Time < _items[place].Time'
+  test: AnswerOrderTests.An_answer_ends_only_the_waits_that_reached_an_edge_before_it
+- name: A waiting event forgets when it reached its edge
+  patches:
+    - file: src/Cep/Engine/TimeCounting.cs
+      find: 'item.WaitingFrom(alarms.Now)'
+      replace: 'item.ArrivedAt(alarms.Now)'
+  test: AnswerOrderTests.An_answer_ends_only_the_waits_that_reached_an_edge_before_it
+- name: A counted alarm waits or answers in the order of delivery
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: 'last.Delay > 0'
+      replace: 'last.Delay < 0'
+  test: AnswerOrderTests.A_counted_alarm_has_the_place_of_its_event
 - name: An alarm that is raised again has the same ID
   patches:
     - file: src/Cep/Engine/AlarmRevision.cs

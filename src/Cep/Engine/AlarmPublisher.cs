@@ -63,7 +63,7 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
         output.OnAlarm(alarm);
         Raised++;
         if (!rules.Counting.Contains(alarm.RuleId) || output.IsSuppressed(alarm)) return;
-        Uncounted.Enqueue(new(alarm, CountedAt(rule, TriggerOf(rule, window)), State.Streams[window[^1].Stream]));
+        Uncounted.Enqueue(new(alarm, CountedAt(rule, window), State.Streams[window[^1].Stream]));
     }
 
     /// <summary>Adds a window to the alarm of another spelling of its key. Returns whether there is such an alarm.</summary>
@@ -113,7 +113,7 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
         if (!rules.Counting.Contains(rule.Definition.Id)) return;
         var moved = Make(alarm.Table, alarm.Key, window);
         if (output.IsSuppressed(moved)) return;
-        Uncounted.Enqueue(new(moved, CountedAt(rule, alarm.Trigger), State.Streams[window[^1].Stream], CountedAt(rule, before)));
+        Uncounted.Enqueue(new(moved, CountedAt(rule, window), State.Streams[window[^1].Stream], CountedAt(rule, before)));
     }
 
     /// <summary>Publishes the last revision of an alarm that late events have made obsolete.</summary>
@@ -145,6 +145,10 @@ internal sealed class AlarmPublisher(RuleSet rules, CorrelationLimits limits, En
         new(window[rule.Kind == RuleKind.Absence ? 0 : ^1].Time, stream: 0, window[^1].Seq, window[^1].Index, count: 1, value: 0);
 
     private static Occurrence CountedAt(Rule rule, in Occurrence trigger) => trigger with { Time = trigger.Time + WaitOf(rule) };
+
+    // No edge sees the end of a wait, so the alarm for a missing answer has no delay.
+    private static Occurrence CountedAt(Rule rule, ReadOnlySpan<Occurrence> window) =>
+        CountedAt(rule, TriggerOf(rule, window)) with { Delay = rule.Kind == RuleKind.Absence ? 0 : window[^1].Delay };
 
     private static long WaitOf(Rule rule) => rule.Kind == RuleKind.Absence ? rule.WindowNanoseconds : 0;
 

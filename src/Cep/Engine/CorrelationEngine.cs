@@ -358,6 +358,9 @@ public sealed class CorrelationEngine
                 {
                     if (number < 0) number = State.NumberOf(next.Origin, AlarmEvidence.Of(alarm));
                     var arrival = LatestTime < EventTime.Max ? LatestTime : last.Time;
+
+                    // An alarm is raised after its event has reached the edge, which must not change who answers whom.
+                    if (_rules.Rules[rule].Kind == RuleKind.Absence && last.Delay > 0) arrival = last.Arrival;
                     item = Stamp(new(last.Time, number, last.Seq, last.Index, count: 1, value), arrival, alarm.Replayed);
                 }
 

@@ -72,7 +72,7 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         var history = new KeyHistory(table, key);
         _revision.Begin(history);
         history.Remove(counted);
-        if (item is { } moved) history.Add(moved);
+        if (item is { } moved) history.Add(table.Rule.Kind == RuleKind.Absence && moved.IsWaiting ? StartWait(moved) : moved);
         _revision.End(history, mayRefute: true, output);
     }
 
@@ -214,10 +214,12 @@ internal sealed class TimeCounting(AlarmPublisher alarms) : ICounting
         var mayChangeAlarm = history.HasOverdueNear(item.Time);
         if (mayChangeAlarm) _revision.Begin(history);
         if (item.IsOfStep(RuleCompiler.AnswerStep)) history.Answer(item);
-        else if (!history.HasAnswerTo(item))
-            history.Add(alarms.Now < EventTime.Max ? item.ArrivedAt(alarms.Now) : item); // Its answer may be just as late.
+        else if (!history.HasAnswerTo(item)) history.Add(StartWait(item));
         if (mayChangeAlarm) _revision.End(history, mayRefute: true, output);
     }
+
+    // The wait starts now, because the answer may be just as late as the event.
+    private Occurrence StartWait(in Occurrence item) => alarms.Now < EventTime.Max ? item.WaitingFrom(alarms.Now) : item;
 
     /// <summary>The key of an event, before it has the event.</summary>
     /// <param name="History">Its events.</param>

@@ -17,6 +17,9 @@ internal readonly record struct Occurrence
     private const int IndexBits = 16; // A batch has at most 2,048 events, so the highest bit is free for IsReplayed.
     private const int ReplayedBit = 1 << (IndexBits - 1);
 
+    private const int TransitShift = 3; // In a rule that expects an answer, the steps and OverdueBit need only the lowest bits of Value.
+    private const long StateMask = (1L << TransitShift) - 1;
+
     private readonly ulong _place;
 
     public Occurrence(long time, int stream, ulong seq, int index, uint count, long value)
@@ -62,11 +65,27 @@ internal readonly record struct Occurrence
     /// <summary>Returns whether it has the time of another event and reached its edge earlier, whichever batch came first.</summary>
     public bool WinsTieWith(in Occurrence other) => Time == other.Time && Delay < other.Delay;
 
+    /// <summary>The same in a rule that expects an answer, where <see cref="Arrival"/> can be the start of a wait.</summary>
+    public bool WinsAnswerTieWith(in Occurrence other) => Time == other.Time && EdgeDelay < other.EdgeDelay;
+
+    /// <summary>Gets the steps and the <see cref="OverdueBit"/>, in a rule that expects an answer.</summary>
+    public long AnswerState => Value & StateMask;
+
     /// <summary>Gets whether it waits for an answer, in a rule that expects one.</summary>
-    public bool IsWaiting => Value == 1;
+    public bool IsWaiting => AnswerState == 1;
 
     /// <summary>Gets whether it has waited in vain, in a rule that expects an answer.</summary>
     public bool IsOverdue => (Value & OverdueBit) != 0;
+
+    private long EdgeDelay => Delay - (Value >> TransitShift);
+
+    /// <summary>Returns it with the start of its wait as arrival. <see cref="Value"/> keeps how much earlier it reached its edge.</summary>
+    public Occurrence WaitingFrom(long now)
+    {
+        var waiting = ArrivedAt(now);
+        var transit = Math.Clamp(waiting.Delay - Delay, 0, long.MaxValue >> TransitShift);
+        return waiting with { Value = Value | (transit << TransitShift) };
+    }
 
     /// <summary>Returns it with a time of arrival.</summary>
     public Occurrence ArrivedAt(long time) => this with { Delay = time <= Time ? 0 : (long)Math.Min((ulong)(time - Time), EventTime.Max) };

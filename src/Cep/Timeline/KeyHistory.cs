@@ -109,7 +109,7 @@ internal readonly struct KeyHistory(KeyTable table, int key)
     {
         var items = Items;
         foreach (ref readonly var later in items[items.IndexAfter(item.Time - 1)..items.IndexAfter(item.Time + Rule.WindowNanoseconds)])
-            if (later.IsOfStep(RuleCompiler.AnswerStep) && (later.Time > item.Time || item.WinsTieWith(later))) return true;
+            if (later.IsOfStep(RuleCompiler.AnswerStep) && (later.Time > item.Time || item.WinsAnswerTieWith(later))) return true;
         return false;
     }
 
@@ -170,9 +170,11 @@ internal readonly struct KeyHistory(KeyTable table, int key)
     {
         var items = Items;
         for (var i = items.IndexAfter(counted.Time) - 1; i >= 0 && items[i].Time == counted.Time; i--)
-            if ((items[i].Seq, items[i].Index, items[i].Value) == (counted.Seq, counted.Index, counted.Value)) return i;
+            if ((items[i].Seq, items[i].Index, ValueOf(items[i])) == (counted.Seq, counted.Index, ValueOf(counted))) return i;
         return -1;
     }
+
+    private long ValueOf(in Occurrence item) => Rule.Kind == RuleKind.Absence ? item.AnswerState : item.Value;
 
     private int FindAlike(int place, int step, long span)
     {
