@@ -40,6 +40,17 @@ public sealed class AnswerOrderTests
             foreach (var order in OrdersOf([0, 1])) Assert.Equal(unanswered, Unanswered(rules, log, order));
     }
 
+    [Theory]
+    [InlineData("sf", 0)]
+    [InlineData("fs", 2)]
+    public void So_it_has_in_a_sequence(string log, int eventsOfAlarm)
+    {
+        var failed = Plain with { Id = "failed" };
+        var steps = Plain with { Where = "", InOrder = true };
+        steps = steps with { Steps = [new() { AlarmsOf = [failed.Id], Where = "" }, new() { Where = Success }] };
+        foreach (var order in OrdersOf([0, 1])) Assert.Equal(eventsOfAlarm, Unanswered(RuleSet.Of(failed, steps), log, order));
+    }
+
     private static IEnumerable<int[]> OrdersOf(int[] places) => places.Length == 1
         ? [places]
         : places.SelectMany(first => OrdersOf([.. places.Where(place => place != first)]).Select(rest => (int[])[first, .. rest]));

@@ -359,8 +359,8 @@ public sealed class CorrelationEngine
                     if (number < 0) number = State.NumberOf(next.Origin, AlarmEvidence.Of(alarm));
                     var arrival = LatestTime < EventTime.Max ? LatestTime : last.Time;
 
-                    // An alarm is raised after its event has reached the edge, which must not change who answers whom.
-                    if (_rules.Rules[rule].Kind == RuleKind.Absence && last.Delay > 0) arrival = last.Arrival;
+                    // An alarm is raised after its event has reached the edge, which must not change its order within a second.
+                    if (_rules.Rules[rule].Kind is RuleKind.Absence or RuleKind.Test && last.Delay > 0) arrival = last.Arrival;
                     item = Stamp(new(last.Time, number, last.Seq, last.Index, count: 1, value), arrival, alarm.Replayed);
                 }
 
