@@ -12,12 +12,16 @@ internal static class RuntimeSettings
 {
     private static readonly (string Name, string Value)[] Edge =
     [
-        ("DOTNET_TieredPGO", "1"),
         ("DOTNET_GCGen0MaxBudget", "0x800000"),
         ("DOTNET_GCConserveMemory", "7"),
     ];
 
+    private static readonly (string Name, string Value)[] Precompiled = [("DOTNET_TieredCompilation", "0")];
+
     private static readonly (string Name, string Value)[] SingleProcessor = [("DOTNET_TC_DelaySingleProcMultiplier", "1")];
+
+    // Code that was precompiled one assembly at a time inlines nothing from the others, so it needs to be compiled again.
+    private static bool IsCompiledAsOne => File.Exists(Path.Join(AppContext.BaseDirectory, "massif.r2r.dll"));
 
     /// <summary>Restarts this process if it lacks a setting. A variable that the user has set is left alone.</summary>
     /// <param name="arguments">The command line without the program's name.</param>
@@ -25,7 +29,11 @@ internal static class RuntimeSettings
     {
         if (!OperatingSystem.IsLinux() || Environment.ProcessPath is not { } program) return;
         (string Name, string Value)[] wanted =
-            [.. arguments is ["edge", ..] ? Edge : [], .. Environment.ProcessorCount == 1 ? SingleProcessor : []];
+        [
+            .. arguments is ["edge", ..] ? Edge : [],
+            .. arguments is ["core" or "relay", ..] && IsCompiledAsOne ? Precompiled : [],
+            .. Environment.ProcessorCount == 1 ? SingleProcessor : [],
+        ];
         var missing = Array.FindAll(wanted, setting => Environment.GetEnvironmentVariable(setting.Name) is null);
         if (missing.Length == 0) return;
         try

@@ -19,7 +19,7 @@ public sealed class LaunchEnvironment(Func<string, string?> read, string preload
     private static readonly string[] Tuning =
     [
         "DOTNET_GCHeapHardLimit", "DOTNET_GCHeapHardLimitPercent", "DOTNET_GCGen0MaxBudget", "DOTNET_GCConserveMemory",
-        "DOTNET_TieredPGO", "DOTNET_TC_DelaySingleProcMultiplier", "DOTNET_PROCESSOR_COUNT",
+        "DOTNET_TieredCompilation", "DOTNET_TieredPGO", "DOTNET_TC_DelaySingleProcMultiplier", "DOTNET_PROCESSOR_COUNT",
     ];
 
     private static readonly Dictionary<string, string> Fixed = new()
