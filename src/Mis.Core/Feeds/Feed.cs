@@ -1,3 +1,4 @@
+using System.Buffers;
 using Massif.Replicated.Feeds;
 using Massif.Storage;
 
@@ -74,7 +75,15 @@ public sealed class Feed : AgreedFeed
     }
 
     /// <inheritdoc />
-    protected override void Store(FeedRecord record) => Log.Append(record);
+    /// <remarks>A restart does not make the entries before a stored state again.</remarks>
+    public override void Snapshot(IBufferWriter<byte> destination)
+    {
+        Log.Flush();
+        base.Snapshot(destination);
+    }
+
+    /// <inheritdoc />
+    protected override void Store(FeedRecord record) => Log.Append(record, mayWait: FeedLog.BytesOf(record) == 0);
 
     /// <inheritdoc />
     protected override void OnHeadMoved()

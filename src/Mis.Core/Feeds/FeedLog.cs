@@ -16,6 +16,7 @@ internal sealed class FeedLog
     public const int FileBytes = 1024 * 1024;
 
     private const int RecentMax = 8_192; // Records in memory. What is not among them is surely written.
+    private const int UnwrittenMax = 16;
     private const byte MemoryKind = 2;
     private const byte HoleKind = 3; // Where the file before ends, if this one follows a hole. Only before a chained record.
     private const byte ClearedKind = 4; // The files before this one are void, and it was not retention that deleted them.
@@ -28,6 +29,7 @@ internal sealed class FeedLog
     private readonly long _limitBytes;
     private readonly long _ceiling; // After the limit was lowered, the size up to which the log waits for the archive.
     private readonly Func<ReadOnlyMemory<byte>> _memory;
+    private readonly List<FeedRecord> _unwritten = [];
     private FeedCursor? _replay = new(); // Null once this start has written a record.
     private bool _mustRoll;
     private long _recentBytes;
@@ -93,7 +95,9 @@ internal sealed class FeedLog
         Index.Files[1].First > Unforwarded || (_log.TotalBytes <= _ceiling && Index.Files[1].First > Unarchived);
 
     /// <summary>Appends entries. They replace what was written at their positions before the replica went back.</summary>
-    public void Append(FeedRecord record)
+    /// <param name="record">The entries.</param>
+    /// <param name="mayWait">Whether it can stay in memory until <see cref="Flush"/>. Each write costs the disk a whole page.</param>
+    public void Append(FeedRecord record, bool mayWait = false)
     {
         // Writing a replayed record again would discard the later ones. If the epoch then ends, no journal replays them any more.
         if (_replay is not null && Find(record.First, _replay) is { } stored && IsSame(stored.ToBytes(), record.ToBytes())) return;
@@ -106,6 +110,8 @@ internal sealed class FeedLog
 
         if (_mustRoll || _log.NeedsRoll || _log.NewestFile == 0)
         {
+            Flush();
+            mayWait = false; // A file is known by its first record.
             _log.Roll(log => log.Append(MemoryKind, _memory()));
             if (record.First > Next && record.Previous is not null) NoteHole();
             EndFile(Next);
@@ -115,15 +121,24 @@ internal sealed class FeedLog
                 Index = Index with { Files = Index.Files.RemoveAll(file => file.File < _log.OldestFile) };
         }
 
-        _log.Append(FeedIndex.EntriesKind, record.ToBytes());
+        _unwritten.Add(record);
+        if (!mayWait || _unwritten.Count == UnwrittenMax) Flush();
         Index = Index with { Next = record.Last + 1, Recent = Index.Recent.Add(record) };
         _recentBytes += BytesOf(record);
         if (Index.Recent.Count > RecentMax || _recentBytes > RecentBytesMax) ForgetRecent((Index.Recent.Count + 1) / 2);
     }
 
+    /// <summary>Writes the records that wait.</summary>
+    public void Flush()
+    {
+        foreach (var record in _unwritten) _log.Append(FeedIndex.EntriesKind, record.ToBytes());
+        _unwritten.Clear();
+    }
+
     /// <summary>Deletes all entries. The memory about gateways stays.</summary>
     public void Clear()
     {
+        _unwritten.Clear();
         _log.Roll(log => log.Append(MemoryKind, _memory()));
         _log.Append(ClearedKind, new byte[1]);
         _log.DropBefore(_log.NewestFile);
@@ -136,6 +151,7 @@ internal sealed class FeedLog
     /// <summary>Makes the next entry begin a new file, and returns the index of the current one.</summary>
     public long CloseFile()
     {
+        Flush();
         _mustRoll = true;
         _replay = null;
         return _log.NewestFile;

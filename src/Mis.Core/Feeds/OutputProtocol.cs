@@ -140,6 +140,9 @@ public sealed class OutputProtocol : IProtocol
     }
 
     /// <inheritdoc />
+    public void BeforeSnapshot() => _feed.Log.Flush();
+
+    /// <inheritdoc />
     public void AddTo(Telemetry.MemoryBound bound)
     {
         if (!_kernel.Parts.Domain.Has(Feature.Erasure)) return;

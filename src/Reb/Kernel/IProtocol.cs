@@ -89,6 +89,11 @@ public interface IProtocol
     {
     }
 
+    /// <summary>A new journal file follows. What is appended to other logs now is durable before its snapshot is.</summary>
+    void BeforeSnapshot()
+    {
+    }
+
     /// <summary>
     /// Writes its state as the first records of a new journal file. At a start they are restored like other records.
     /// </summary>

@@ -322,6 +322,7 @@ public sealed class Journal
         // once.
         if (!_wantsSnapshot && (!_log.NeedsRoll || _bytesSinceSnapshot < FileBytes / 2)) return;
         (_wantsSnapshot, _mayTrim) = (false, !isTrim);
+        foreach (var protocol in protocols) protocol.BeforeSnapshot();
         _movedUpTo = FileThatMayGoSoon();
         // A trim frees all files above the limit at once. Other snapshots must not: each would copy the same records again.
         while (isTrim && _movedUpTo < _log.NewestFile && _log.BytesFrom(new(_movedUpTo + 1, 0)) > _limitBytes) _movedUpTo++;

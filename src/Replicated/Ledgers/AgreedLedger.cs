@@ -27,6 +27,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <summary>The most batches under one seal.</summary>
     public const int BatchesMax = 1_024;
 
+    private const int TrickleBatches = 4;
+    private const long RoundNanoseconds = (Rounds.PeriodMilliseconds + 100) * 1_000_000L;
+
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
         .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts last_redaction early")
         .With<EarlySealAccount>("last_at full_at is_pending");
@@ -61,13 +64,18 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
 
     /// <inheritdoc />
     /// <remarks>After an upgrade or a recovery, the new origin must not wait for the next event.</remarks>
-    public long? Deadline => IsEpochPending && domain.Epoch > 1 ? _state.Time + 1 : _state.ClosesAt;
+    public long? Deadline => IsEpochPending && domain.Epoch > 1 ? _state.Time + 1 : _state.ClosesAt + WaitForRound;
 
     /// <summary>Gets the agreed time of the latest cut.</summary>
     internal long Time => _state.Time;
 
     /// <summary>Gets whether this epoch has had no cut yet.</summary>
     internal bool IsEpochPending => _state.Epoch != domain.Epoch;
+
+    // During a trickle, the next round closes the block, which then needs no cut of its own.
+    private long WaitForRound => IsTrickling && !Early.IsPending && domain.Has(Feature.PacedRounds) ? RoundNanoseconds : 0;
+
+    private bool IsTrickling => _state.Batches.Count >= TrickleBatches && _state.Time + RoundNanoseconds > _state.ClosesAt;
 
     private EarlySealAccount Early => _state.Early ?? EarlySealAccount.Unused;
 

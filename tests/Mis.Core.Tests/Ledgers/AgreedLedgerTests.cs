@@ -30,6 +30,16 @@ public sealed class AgreedLedgerTests
     }
 
     [Fact]
+    public void During_a_trickle_the_next_round_seals_a_block()
+    {
+        var core = new Core();
+        for (var round = 0; round < 5; round++) core.Cut(Start + (round * Second * 4 / 10), Batch("events"));
+        Assert.Equal(Start + (Second * 5 / 2), core.Ledger.Deadline);
+        core.Cut(Start + (2 * Second), Batch("events"));
+        Assert.Equal(5, core.Sealed(1).Count);
+    }
+
+    [Fact]
     public void A_full_block_is_sealed_at_once()
     {
         var core = new Core();

@@ -43,6 +43,20 @@ public sealed class FeedLogTests
     }
 
     [Fact]
+    public void Records_that_wait_are_found_and_are_written_in_their_order()
+    {
+        var log = Open();
+        Append(log, 1, 1);
+        for (ulong position = 2; position <= 20; position++) log.Append(new(position, 0, [Entry(position)]), mayWait: true);
+        _disk.Sync(1);
+        Assert.Equal((20UL, 18UL), (SeqAt(log, 20, new()), Open().Next));
+
+        Append(log, 101, 101); // In a new file.
+        _disk.Sync(2);
+        for (ulong position = 1; position <= 20; position++) Assert.Equal(position, SeqAt(Open(), position, new()));
+    }
+
+    [Fact]
     public void An_interrupted_replay_keeps_the_later_entries()
     {
         Append(Open(), 1, 100);

@@ -125,8 +125,10 @@ public sealed class FeedReaderTests
 
     private static Feed Restored(Feed feed, MemoryDisk disk)
     {
+        var state = Snapshot(feed);
+        disk.Sync(2);
         var again = Open(disk);
-        again.Restore(Snapshot(feed));
+        again.Restore(state);
         return again;
     }
 
