@@ -64,6 +64,9 @@ public interface IInputSink
     /// </summary>
     bool ReadsToTheEnd => true;
 
+    /// <summary>Gets a task that senders without acknowledgments await before they read, so that their lines share a wake-up.</summary>
+    Task Rested => Task.CompletedTask;
+
     /// <summary>A sender has connected. This is the first call for a connection.</summary>
     /// <param name="input">The number of the input.</param>
     /// <param name="connectionId">A <see cref="ConnectionNumber"/>; this process never uses it for another connection.</param>

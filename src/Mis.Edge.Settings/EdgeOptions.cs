@@ -96,7 +96,7 @@ public sealed record EdgeOptions(
             section.Integer("partial_frames_mib", 1, 4_096, PartialFrameBytesDefault / Mebibyte) * Mebibyte)
         {
             BusyBatchDelayMilliseconds = (int)section.Integer("busy_batch_delay_ms", 0, 1_000, 25),
-            QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, 350),
+            QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, Reb.Protocol.Rounds.PeriodMilliseconds),
             Parsers = parsers,
             Probes = ProbeSet.Read(section, parsers, earlier),
             Pipeline = PipelineSteps.Read(section, earlier),

@@ -127,6 +127,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public bool HasUrgentEvents => _streams.HasUrgentEvents;
 
     /// <inheritdoc />
+    public Instant? WaitsUntil => HasUrgentEvents ? null : _streams.Bulk.RoundDue;
+
+    /// <inheritdoc />
     public bool PausesBulk => _streams.PausedUntil is not null;
 
     /// <inheritdoc />

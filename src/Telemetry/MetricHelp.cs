@@ -140,6 +140,8 @@ public static class MetricHelp
             new("massif_replicas_voting_needed", Core, [], "Voting cores required for a quorum."),
             new("massif_votes_sent_total", Core, [], "Votes sent. Each recipient counts separately."),
             new("massif_batches_delivered_total", Core, [], "Batches delivered after the cores agreed on their contents."),
+            new("massif_batches_gathered_total", Core, [],
+                "Bulk batches that waited for a round here, because their edge sends more than six a second."),
             new("massif_batches_ordered_total", Core, [], "Batches passed to correlation in total order."),
             new("massif_order_cuts_total", Core, [], "Cuts of the total order that have been decided."),
             new("massif_order_delay_seconds", Core, [],

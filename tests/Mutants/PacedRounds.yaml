@@ -2,8 +2,8 @@
 
 - name: 'H1: each edge has its own rounds'
   patches:
-    - file: src/Mis.Edge/Quiet/BatchPace.cs
-      find: 'period - (now.WallNanoseconds % period)'
+    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+      find: 'period - (wallNanoseconds % period)'
       replace: 'period'
   test: PacedRoundTests.A_trickle_makes_one_cut_in_a_period_with_any_number_of_edges
 
@@ -76,3 +76,48 @@
       find: 'EndsRound = true'
       replace: 'EndsRound = false'
   test: PacedRoundTests.A_trickle_makes_one_cut_in_a_period_with_any_number_of_edges
+
+- name: 'H11: the cores trust an edge to keep the pace'
+  patches:
+    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+      find: 'return paid > now.Nanoseconds;'
+      replace: 'return paid == long.MaxValue;'
+  test: UnpacedEdgeTests.It_causes_as_many_cuts_and_syncs_as_an_edge_in_rounds_and_loses_nothing
+
+- name: 'H11: the debt of an edge has no limit'
+  patches:
+    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+      find: 'now.Nanoseconds + (2 * Price)'
+      replace: 'long.MaxValue'
+  test: UnpacedEdgeTests.It_is_served_at_once_again_soon_after_it_has_slowed_down
+
+- name: 'H11: the gathered batches have no limit'
+  patches:
+    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+      find: 'var wait = isFull ? 0'
+      replace: 'var wait = isFull && bytes < 0 ? 0'
+  test: BatchGathererTests.More_bytes_wait_less_and_a_full_gatherer_does_not_wait
+
+- name: 'H11: urgent batches are gathered'
+  patches:
+    - file: src/Reb/Protocols/Broadcast/BroadcastProtocol.cs
+      find: 'stream.Class != StreamClass.Bulk || '
+      replace: ''
+  test: UnpacedEdgeTests.Its_urgent_batches_do_not_wait
+
+- name: 'H12: an edge rests although a line can be urgent'
+  patches:
+    - file: src/Mis.Edge/EdgeHost.cs
+      find: 'HasUrgentEvents ? null : _streams.Bulk.RoundDue'
+      replace: '_streams.Bulk.RoundDue'
+  test: ReadRestTests.An_edge_whose_lines_can_be_urgent_never_rests
+
+- name: 'A new journal file begins before the feed is written'
+  patches:
+    - file: src/Mis.Core/Feeds/OutputProtocol.cs
+      find: 'BeforeSnapshot() => _feed.Log.Flush();'
+      replace: 'BeforeSnapshot() => _ = _feed.Log;'
+    - file: src/Mis.Core/Feeds/Feed.cs
+      find: 'Log.Flush();'
+      replace: ''
+  test: PacedRoundTests.A_trickle_writes_the_feed_seldom_but_before_every_snapshot

@@ -50,7 +50,8 @@ public sealed class Replica
             if (ended?._state.Of(tenant.Domain.Tenant.Number) is { } before) tenant.Correlation.TakeOver(before.Correlation);
         Kernel = new(parts);
         Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
-        Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
+        var paces = parts.Domain.Has(Feature.PacedRounds) ? new EdgePaces(parts.Domain, state.Topics) : null;
+        Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start) { PacedTenants = edge => paces?.TenantsOf(edge) });
         Transfer = Kernel.Add(new TransferProtocol(Kernel, Broadcast));
         Past = Kernel.Add(ended?.Past.ContinueIn(Kernel, ended.Broadcast, ended.Transfer) ?? new PastEpochs(Kernel));
         _feed = feed;

@@ -156,6 +156,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         if (input.Datagrams is not { } datagrams)
         {
             host.Step(input, now);
+            if (input.Kind == EdgeInputKind.Chunk) _gate.Rest.OnRead(input.Bytes.Length);
             if (input.Kind == EdgeInputKind.Closed) _gate.Forget(input.Connection);
             else if (host.Overflowed && input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message) _gate.Pause(input);
             if (input.LentBuffer is { } buffer) _gate.Took(input.Kind, buffer);
@@ -166,6 +167,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         foreach (var datagram in datagrams)
         {
             host.Step(new(EdgeInputKind.Datagram, InputNumber: input.InputNumber, Bytes: datagram.Bytes, Peer: datagram.Peer), now);
+            _gate.Rest.OnRead(datagram.Bytes.Length);
             if (host.Overflowed) _gate.Pause(input);
         }
 
@@ -188,6 +190,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         while (host.TryTakeDurable(out var question)) _gate.Answer(question);
         ApplyPauses();
         _gate.Set(host.Accepts, host.AcceptsUrgent);
+        _gate.Rest.EndTurn(host.WaitsUntil?.Nanoseconds - now.Now.Nanoseconds ?? 0);
         room.Take(host.Accepts, now.Now);
         AfterTurn?.Invoke();
     }

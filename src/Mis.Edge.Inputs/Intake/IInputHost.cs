@@ -27,6 +27,9 @@ internal interface IInputHost
     /// <summary>Gets whether the last <see cref="Step"/> added urgent events.</summary>
     bool WasUrgent => false;
 
+    /// <summary>Gets until when any new event would only wait for a round; null if one could leave earlier.</summary>
+    Instant? WaitsUntil => null;
+
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     Instant? NextDeadline { get; }
 

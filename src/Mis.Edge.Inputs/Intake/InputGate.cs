@@ -74,6 +74,11 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 
     public TenantGates Tenants { get; } = new();
 
+    public ReadRest Rest { get; } = new(TimeProvider.System);
+
+    /// <inheritdoc />
+    public Task Rested => Rest.End;
+
     /// <summary>Gets what answers <see cref="StoredNumber"/> on the host's thread.</summary>
     public Func<int, UInt128, long> StoredNumberAtHost { get; init; } = (_, _) => 0;
 

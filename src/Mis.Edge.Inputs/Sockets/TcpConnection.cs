@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Net.Sockets;
+using Massif.Reb.Links;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
@@ -80,6 +81,8 @@ internal sealed class TcpConnection
 
         _isTls = options.Tls is not null;
         _replies = options.Replies?.Invoke(Id, _stream, _closed.Token);
+        // With TLS, a sender could keep the polling thread busy with records that have no data.
+        if (_replies is null && !_isTls) InlineReads.TryEnable(_socket);
         _isStarted = _waitsForSink = true; // The sink learns of the connection before anything is read.
         Interlocked.MemoryBarrier(); // Either this sees the stop, or EndSoon sees the start.
         if (ReasonOr(CloseReason.ByPeer) == CloseReason.Stopping) EndSoon();
@@ -158,8 +161,11 @@ internal sealed class TcpConnection
         // Waits without a buffer, so that silent connections use no buffer memory.
         var wait = _startedWait is { } started ? new(started) : ReceiveAsync(Memory<byte>.Empty);
         _startedWait = null;
-        if (await wait == Ended) return CloseReason.Broken;
-        _hasSent = _waitsForSink = true;
+        var hasEnded = await wait == Ended;
+        if (!hasEnded) _hasSent = _waitsForSink = true;
+        if (_replies is null) await sink.Rested;
+        await InlineReads.LeavePollingThread();
+        if (hasEnded) return CloseReason.Broken;
         ReadOnlyMemory<byte> chunk;
         await sink.Enter(Id);
         var hasPlace = true;
@@ -178,6 +184,7 @@ internal sealed class TcpConnection
             }
 
             var count = await reading;
+            await InlineReads.LeavePollingThread();
             if (count <= 0) return count == Ended ? CloseReason.Broken : CloseReason.ByPeer;
             if (_isTls && lent is not null) count = await AddRecordsAsync(lent, count);
             chunk = buffer.AsMemory(0, count);

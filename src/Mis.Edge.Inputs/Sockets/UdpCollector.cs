@@ -13,9 +13,10 @@ namespace Massif.Mis.Edge.Inputs.Sockets;
 public sealed class UdpCollector : IDisposable
 {
     /// <summary>Most memory of one listener in bytes: the datagrams being read, two slabs, and the table of known senders.</summary>
-    public const int MemoryBytes = DatagramReader.MemoryBytes + (2 * SlabBytes) + (KnownSendersMax * 512) + (DatagramReader.CountMax * 32);
+    public const int MemoryBytes = DatagramReader.MemoryBytes + (2 * SlabBytes) + (KnownSendersMax * 512) + (DatagramReader.CountMax * 64);
 
     private const int StopPausesMax = 100;
+    private const int RestPollMicroseconds = 10_000;
     private const int SlabBytes = 32 * 1024;
 
     /// <summary>Smallest buffer of the kernel with which the thread may pause: three times what 10 Gbit/s bring in a millisecond.</summary>
@@ -35,7 +36,7 @@ public sealed class UdpCollector : IDisposable
     private Socket _socket;
     private readonly Dictionary<SocketAddress, (IPEndPoint Peer, bool Allowed)> _senders = [];
     private readonly DatagramReader _reader;
-    private readonly Datagram[] _batch = new Datagram[DatagramReader.CountMax];
+    private readonly Datagram[] _batch = new Datagram[2 * DatagramReader.CountMax];
     private byte[] _slab = [];
     private int _slabUsed;
     private int _batchBytes;
@@ -167,7 +168,10 @@ public sealed class UdpCollector : IDisposable
         {
             while (!_stopping)
             {
-                HandOn(ReceiveBatch());
+                var count = ReceiveBatch();
+                // The kernel's buffer may be small, so the datagrams wait here for the end of a rest.
+                while (MayWait(count) && _socket.Poll(RestPollMicroseconds, SelectMode.SelectRead)) count = ReceiveBatch(count);
+                HandOn(count);
                 // Waking this thread and the host costs more than several datagrams do, so some more may arrive first.
                 if (_wasEmptied && ReceiveBufferBytes >= PauseBufferBytesMin) _options.Pause();
             }
@@ -189,9 +193,10 @@ public sealed class UdpCollector : IDisposable
     /// <summary>
     /// Waits for one datagram and also reads those that have already arrived. Returns the number of datagrams in the batch.
     /// </summary>
-    private int ReceiveBatch()
+    /// <param name="count">The datagrams that the batch has already.</param>
+    private int ReceiveBatch(int count = 0)
     {
-        (var count, _batchBytes) = (0, 0);
+        if (count == 0) _batchBytes = 0;
         var read = _reader.Read(_socket);
         _wasEmptied = OperatingSystem.IsLinux() && read < DatagramReader.CountMax; // Other systems return one at a time.
         for (var i = 0; i < read; i++)
@@ -212,6 +217,9 @@ public sealed class UdpCollector : IDisposable
 
         return count;
     }
+
+    private bool MayWait(int count) =>
+        !_sink.Rested.IsCompleted && !_stopping && count is > 0 and < DatagramReader.CountMax && _batchBytes < SlabBytes;
 
     private void HandOn(int count)
     {

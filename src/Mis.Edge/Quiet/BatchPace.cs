@@ -35,8 +35,7 @@ internal sealed class BatchPace(int periodMilliseconds)
     public Round? RoundFor(in ClockReading now)
     {
         if (Edges == 0 || periodMilliseconds == 0 || !(now.Now < _paidUntil)) return null;
-        var period = periodMilliseconds * 1_000_000L;
-        var left = period - (now.WallNanoseconds % period);
+        var left = Rounds.Until(now.WallNanoseconds, periodMilliseconds);
         return new(new(now.Now.Nanoseconds + left), now.WallNanoseconds + left);
     }
 

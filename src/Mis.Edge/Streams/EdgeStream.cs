@@ -43,6 +43,9 @@ internal sealed class EdgeStream(
         Instant.Earlier(Source.NextDeadline, _closed.NextDeadline),
         Instant.Earlier(Instant.Earlier(_round?.Due ?? timer.Due, PartDue), Served?.NextDeadline));
 
+    /// <summary>Gets when the round of the open batch is; null if it waits for none.</summary>
+    public Instant? RoundDue => _round?.Due;
+
     /// <summary>Gets the open batches of other tenants than the owner; null until one of them has an event.</summary>
     public ServedBatches? Served { get; private set; }
 

@@ -314,7 +314,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             while (have < frame.Length)
             {
                 // The thread that polls all sockets must not decrypt large frames.
-                if (!Thread.CurrentThread.IsThreadPoolThread) await ToThreadPool();
+                await InlineReads.LeavePollingThread();
                 if (header.Type != Frames.Ping) OnPartialFrame?.Invoke();
                 var count = await ReceiveAsync(frame.AsMemory(have));
                 if (count == 0) throw new IOException("the connection closed in the middle of a frame");

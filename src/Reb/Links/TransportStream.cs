@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using System.Runtime.CompilerServices;
 using Massif.Storage;
 
 namespace Massif.Reb.Links;
@@ -28,7 +27,7 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
         if (_in.Length > 0) return; // A carried connection may have data in its buffers.
         _in = GC.AllocateUninitializedArray<byte>(BufferBytes);
         _out = GC.AllocateUninitializedArray<byte>(BufferBytes);
-        TryCompleteInline(socket);
+        InlineReads.TryEnable(socket);
     }
 
     /// <inheritdoc />
@@ -94,24 +93,6 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
         if (disposing) socket.Dispose();
         base.Dispose(disposing);
     }
-
-    /// <summary>Has reads continue on the thread that polls the sockets, which saves waking two threads of the pool for each.</summary>
-    /// <remarks>The public switch for that applies to the whole process, in which other code may block after a read.</remarks>
-    internal static bool TryCompleteInline(Socket socket)
-    {
-        try
-        {
-            SetPreferInlineCompletions(socket, value: true);
-            return true;
-        }
-        catch (MissingMethodException)
-        {
-            return false; // The property is internal, so another runtime may lack it.
-        }
-    }
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "set_PreferInlineCompletions")]
-    private static extern void SetPreferInlineCompletions(Socket socket, bool value);
 
     private async ValueTask SendAllAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancel)
     {

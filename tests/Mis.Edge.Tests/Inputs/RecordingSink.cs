@@ -22,6 +22,8 @@ internal sealed class RecordingSink : IInputSink
     /// <summary>Gets or sets a task that reading waits for; null for none.</summary>
     public Func<long, Task>? OnEnter { get; set; }
 
+    public Task Rested { get; set; } = Task.CompletedTask;
+
     /// <summary>Gets how many connections are reading, between Enter and Leave.</summary>
     public int Entered => Volatile.Read(ref _entered);
 

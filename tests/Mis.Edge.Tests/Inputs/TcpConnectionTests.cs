@@ -59,6 +59,32 @@ public sealed class TcpConnectionTests
     }
 
     [Fact]
+    public async Task Lines_that_arrive_during_a_rest_are_read_together_on_the_thread_pool()
+    {
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        using var socket = await ConnectAsync(sender);
+        var (time, rest, isOnPool) = (new FakeTimeProvider(), new TaskCompletionSource(), true);
+        var sink = new RecordingSink { Rested = rest.Task };
+        sink.OnEnter = _ => Task.FromResult(isOnPool &= Thread.CurrentThread.IsThreadPoolThread);
+        var connection = new TcpConnection(socket, 1, (IPEndPoint)sender.LocalEndPoint!, time);
+        await connection.StartAsync(Plain);
+        var reading = Task.Run(() => connection.ReadToEndAsync(sink, _ => { }));
+        for (var sent = 1; sent <= 3; sent++)
+        {
+            await sender.SendAsync("a"u8.ToArray());
+            await Wait.UntilAsync(() => socket.Available == sent);
+        }
+
+        rest.SetResult();
+        Assert.Equal("aaa"u8.ToArray(), (await sink.NextChunk()).Bytes);
+        await sender.SendAsync("b"u8.ToArray());
+        await sink.NextChunk();
+        sender.Shutdown(SocketShutdown.Send);
+        await reading.WaitAsync(Wait.Hang);
+        Assert.True(isOnPool);
+    }
+
+    [Fact]
     public async Task A_sender_with_unread_bytes_is_not_quiet()
     {
         using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);

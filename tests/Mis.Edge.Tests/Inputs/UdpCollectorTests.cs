@@ -49,6 +49,17 @@ public sealed class UdpCollectorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_rest_that_never_ends_loses_and_keeps_no_datagram()
+    {
+        _sink.Rested = new TaskCompletionSource().Task;
+        Bind(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort });
+        Run();
+        const int Count = 150;
+        for (var i = 0; i < Count; i++) Send(BitConverter.GetBytes(i));
+        for (var i = 0; i < Count; i++) Assert.Equal(i, BitConverter.ToInt32((await _sink.NextDatagram()).Datagram.Bytes.Span));
+    }
+
+    [Fact]
     public async Task Datagrams_that_wait_come_in_batches_and_stay_what_they_were()
     {
         Bind(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort });

@@ -50,7 +50,7 @@ public sealed class TurnWritesTests
     public void This_runtime_can_complete_the_reads_of_one_socket_inline()
     {
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        Assert.True(TransportStream.TryCompleteInline(socket));
+        Assert.True(InlineReads.TryEnable(socket));
     }
 
     private async Task<LinkManager> ConnectAsync(LinkWorld world)

@@ -64,6 +64,24 @@ public sealed class PacedRoundTests
     }
 
     [Fact]
+    public void A_trickle_writes_the_feed_seldom_but_before_every_snapshot()
+    {
+        const string Feed = "feed-0000000000000001.log";
+        using var domain = Trickling(edges: 1);
+        var lengths = new HashSet<long>();
+        for (var round = 0; round < 8; round++)
+        {
+            domain.Pass(Period);
+            lengths.Add(domain.CoreDisk.LengthOf(Feed));
+        }
+
+        Assert.InRange(lengths.Count, 1, 2);
+        domain.Core.Replica.Kernel.Journal.RequestSnapshot();
+        domain.Pass(1);
+        Assert.True(domain.CoreDisk.LengthOf(Feed) > lengths.Max());
+    }
+
+    [Fact]
     public void An_event_of_the_edge_itself_does_not_wait()
     {
         using var domain = Trickling(edges: 1);

@@ -88,6 +88,10 @@ internal sealed class QuietDomain : IDisposable
 
     public EdgeHost Edge => _edges[0];
 
+    public CoreHost Core => _cores[0];
+
+    public SimulatedDisk CoreDisk => _disks[0];
+
     public ClockReading Now => new(new(_time * Millisecond), (1_800_000_000_000 + _time) * Millisecond, ClockQuality.Sync, 100);
 
     public long Metric(string name) => _counters.Of(name).Value;

@@ -1,4 +1,5 @@
 using Massif.Reb.Kernel;
+using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
@@ -102,6 +103,7 @@ public sealed partial class BroadcastProtocol : IStateSink
         bound.Add("windows, votes and digests of the incarnations of streams",
             BroadcastMemory.BytesOf(Core.Bound(Streams), OptionsOf(_domain), replicas));
         bound.Add("payloads kept in memory (payload_memory_mib)", constants.PayloadMemoryMebibytes, 1024 * 1024);
+        bound.Add("gathered batches", BatchGatherer<AcceptedInitial>.MaxBytes + (2L * Frames.MaxLength));
         bound.Add("undecided payloads being copied to a new file", _kernel.Journal.FileBytes + constants.BatchBytesMax);
         bound.Add("addresses of payloads, by incarnation", IncarnationsMax,
             AddressBytes * (constants.CheckpointInterval + (2L * constants.Window)));

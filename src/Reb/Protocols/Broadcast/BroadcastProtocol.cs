@@ -18,6 +18,7 @@ public sealed partial class BroadcastProtocol : IProtocol
     private readonly StartProtocol _start;
     private readonly PayloadStore _payloads;
     private readonly InitialIntake _intake;
+    private readonly BatchGatherer<AcceptedInitial> _gathered;
     private readonly VotePacker _packer;
     private readonly Queue<(InstanceId Instance, long Record, byte[] Body)> _notDurable = new(); // Deliveries that are not durable yet.
     private readonly Vote[] _votes = new Vote[VotesFrame.MaxVotes];
@@ -25,6 +26,7 @@ public sealed partial class BroadcastProtocol : IProtocol
     private readonly StreamWatch _streams = new();
     private readonly VerdictCounters _onInitial, _onVote, _onStatus, _onFetch, _onPayload, _onGone;
     private readonly Counters.Counter _delivered;
+    private readonly Counters.Counter _gatheredCount;
     private readonly Counters.Counter _unserved;
     private readonly Counters.Counter _busy;
     private ITransferEffects? _transfer;
@@ -38,13 +40,15 @@ public sealed partial class BroadcastProtocol : IProtocol
         Core = new(kernel.Self, _domain.Quorums, OptionsOf(_domain));
         _payloads = new(kernel.Journal, _domain.Protocol.CheckpointInterval, _domain.Protocol.PayloadMemoryMebibytes * 1024L * 1024);
         kernel.Journal.Index.Add(_payloads);
-        _intake = new(kernel, _payloads);
+        _gathered = new(_domain.Protocol.Window);
+        _intake = new(kernel, _payloads, _gathered);
         _packer = new(kernel);
         _start.Reopened += Suspend;
         kernel.Evidence.Declare(Enum.GetNames<EvidenceKind>());
         (_onInitial, _onVote, _onStatus) = (kernel.VerdictsOn("initial"), kernel.VerdictsOn("votes"), kernel.VerdictsOn("status"));
         (_onFetch, _onPayload, _onGone) = (kernel.VerdictsOn("fetch"), kernel.VerdictsOn("payload"), kernel.VerdictsOn("gone"));
         _delivered = kernel.Parts.Counters.Of("massif_batches_delivered_total");
+        _gatheredCount = kernel.Parts.Counters.Of("massif_batches_gathered_total");
         _busy = kernel.Parts.Counters.Of("massif_payloads_refused_total{reason=\"journal_behind\"}");
         _unserved = kernel.Parts.Counters.Of("massif_fetches_unserved_total{reason=\"unreadable\"}");
     }
@@ -67,7 +71,10 @@ public sealed partial class BroadcastProtocol : IProtocol
     public ReliableBroadcast Core { get; }
 
     /// <inheritdoc />
-    public Instant? NextDeadline => Core.NextDeadline;
+    public Instant? NextDeadline => Instant.Earlier(Core.NextDeadline, _gathered.Due);
+
+    /// <summary>Gets the function that returns for how many tenants an edge sends in rounds; null for one that need not (H11).</summary>
+    public Func<ushort, int?> PacedTenants { get; init; } = static _ => null;
 
     /// <summary>
     /// Returns the last seq that a source said to have in the spool of an incarnation; 0 if it said nothing, or has a newer spool.
@@ -110,13 +117,8 @@ public sealed partial class BroadcastProtocol : IProtocol
         if (envelope.Content == EnvelopeContent.DeliveredQuestion) return Answer(envelope, now.Now);
         if (!_intake.TryTake(envelope, frame, out var taken)) return false;
         if (taken is not { } initial) return true;
-        if (_quota?.Defers(initial.Header, now.Now) == true) return true;
-        // A batch that is too long when unpacked gets no vote, so that no reader has to unpack it.
-        var verdict = initial.Header.UnpackedLength > _domain.Protocol.BatchBytesMax
-            ? Verdict.TooLarge
-            : Core.OnInitial(initial.Header.Instance, initial.Digest, initial.Batch, initial.Authentic, now.Now, this);
-        _onInitial.Count(verdict);
-        if (verdict == Verdict.Accepted) _quota?.Charge(initial.Header, initial.Batch.Payload, now.Now);
+        if (!TryGather(initial, now)) Take(initial, now.Now);
+        TakeGathered(now.Now);
         return true;
     }
 
@@ -160,7 +162,11 @@ public sealed partial class BroadcastProtocol : IProtocol
     }
 
     /// <inheritdoc />
-    public void OnDeadline(in ClockReading now) => Core.OnDeadline(now.Now, this);
+    public void OnDeadline(in ClockReading now)
+    {
+        TakeGathered(now.Now);
+        Core.OnDeadline(now.Now, this);
+    }
 
     /// <inheritdoc />
     public void OnDurable(long record, in ClockReading now)
@@ -255,6 +261,32 @@ public sealed partial class BroadcastProtocol : IProtocol
     {
         _runs = false;
         Core.Suspend();
+    }
+
+    private bool TryGather(in AcceptedInitial initial, in ClockReading now)
+    {
+        var stream = initial.Header.Instance.Stream;
+        if (stream.Class != StreamClass.Bulk || !initial.Authentic || PacedTenants(stream.Source) is not { } tenants) return false;
+        if (!_gathered.Exceeds(stream.Source, tenants, now.Now)) return false;
+        _gathered.Add(initial, initial.Digest, initial.Header.UnpackedLength, now.Now, now.WallNanoseconds);
+        _gatheredCount.Add();
+        return true;
+    }
+
+    private void TakeGathered(Instant now)
+    {
+        while (_gathered.TryTake(now, out var initial)) Take(initial, now);
+    }
+
+    private void Take(in AcceptedInitial initial, Instant now)
+    {
+        if (_quota?.Defers(initial.Header, now) == true) return;
+        // A batch that is too long when unpacked gets no vote, so that no reader has to unpack it.
+        var verdict = initial.Header.UnpackedLength > _domain.Protocol.BatchBytesMax
+            ? Verdict.TooLarge
+            : Core.OnInitial(initial.Header.Instance, initial.Digest, initial.Batch, initial.Authentic, now, this);
+        _onInitial.Count(verdict);
+        if (verdict == Verdict.Accepted) _quota?.Charge(initial.Header, initial.Batch.Payload, now);
     }
 
     private bool TakeBacklog(in Envelope envelope, Instant now)

@@ -15,7 +15,7 @@ namespace Massif.Reb.Protocols.Broadcast;
 internal readonly record struct AcceptedInitial(BatchHeader Header, Digest Digest, EncodedBatch Batch, bool Authentic);
 
 /// <summary>Does the cryptographic checks of an INITIAL before the core gets it (R1, R2).</summary>
-internal sealed class InitialIntake(IKernel kernel, PayloadStore payloads)
+internal sealed class InitialIntake(IKernel kernel, PayloadStore payloads, BatchGatherer<AcceptedInitial> gathered)
 {
     private readonly DomainDescription _domain = kernel.Parts.Domain;
     private readonly Counters.Counter _copies = kernel.Parts.Counters.Of("massif_initial_copies_total");
@@ -52,6 +52,12 @@ internal sealed class InitialIntake(IKernel kernel, PayloadStore payloads)
         }
 
         if (Digest.Of(message.Payload) != message.Header.PayloadHash) return false;
+        if (gathered.Has(digest))
+        {
+            _copies.Add();
+            return true;
+        }
+
         var body = frame[envelope.BodyOffset..];
         var batch = new EncodedBatch(body[..BatchHeader.Length], body[message.PayloadOffset..]);
         accepted = new AcceptedInitial(message.Header, digest, batch, HasMyMac(envelope.Source, message, digest));

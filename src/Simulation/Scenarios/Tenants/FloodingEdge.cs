@@ -12,7 +12,7 @@ namespace Massif.Simulation;
 internal sealed class FloodingEdge(DomainWorld world, int index) : SimulatedNode(world, index)
 {
     private const int EventsPerBatch = 48, Addresses = 24;
-    private const int MaxUnderWay = 8; // Half of the smallest window.
+    private const int MaxUnderWay = 64; // The cores gather its batches, so a flood needs many for each round.
 
     private readonly List<(byte[] Payload, ushort Tenant, long Wall)> _batches = [];
     private NodeLinks? _links;
@@ -55,7 +55,8 @@ internal sealed class FloodingEdge(DomainWorld world, int index) : SimulatedNode
         foreach (var core in World.Cores.Where(core => core is { Alive: true, IsMember: true } && core.Domain.Epoch == Domain.Epoch))
         {
             var delivered = (int)core.Host!.Deliveries.Applied(Stream);
-            for (var seq = delivered + 1; seq <= Math.Min(Count, delivered + MaxUnderWay); seq++) Send(core.Node, seq);
+            var last = Math.Min(Count, delivered + Math.Min(MaxUnderWay, Domain.Protocol.Window / 2));
+            for (var seq = delivered + 1; seq <= last; seq++) Send(core.Node, seq);
         }
     }
 
