@@ -17,6 +17,8 @@ internal static class EverydayBenchmark
     /// <summary>Measures each rate on one domain, and then one rate over many agents and edges.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
+        if (new DriveInfo(Path.GetTempPath()).DriveType == DriveType.Ram)
+            throw new BenchException($"{Path.GetTempPath()} is in memory, where writes are not counted; set TMPDIR to another directory");
         var rows = new List<BenchRow>();
         using (var domain = BenchDomain.CreateDefault(run.Request))
         using (var peer = await VictoriaLogs.StartAsync(copies: 1, run.Request.Progress, cancel))

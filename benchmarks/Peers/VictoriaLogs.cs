@@ -99,7 +99,8 @@ internal sealed class VictoriaLogs : IDisposable
 
         async Task<bool> HasAllAsync(IPEndPoint server)
         {
-            await SendAsync(server, "internal/force_flush", null, cancel);
+            using var empty = new ByteArrayContent([]); // Newer releases accept only POST.
+            await SendAsync(server, "internal/force_flush", empty, cancel);
             return JsonElement.Parse(await QueryAsync(server, "* | count() as n", cancel)).GetProperty("n").ValueEquals($"{sent}");
         }
     }

@@ -168,6 +168,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         _said = state;
     }
 
+    void ISynchronousHost<HostInput>.Stop() => Host.Feed.Log.Flush();
+
     // Only members need the text. The rules themselves were read before.
     private static string ReadOwn(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
 
@@ -265,6 +267,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             host =>
             {
                 host.EndTurn(_runtime.Clock.Read());
+                host.Feed.Log.Flush();
                 _disk.Sync(DrainTicket);
                 return _drained = drained;
             },

@@ -127,7 +127,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public bool HasUrgentEvents => _streams.HasUrgentEvents;
 
     /// <inheritdoc />
-    public Instant? WaitsUntil => HasUrgentEvents ? null : _streams.Bulk.RoundDue;
+    public Instant? WaitsUntil => HasUrgentEvents || Tenants.IsShared ? null : _streams.Bulk.RoundDue;
 
     /// <inheritdoc />
     public bool PausesBulk => _streams.PausedUntil is not null;

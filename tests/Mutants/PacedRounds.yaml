@@ -94,8 +94,8 @@
 - name: 'H11: the gathered batches have no limit'
   patches:
     - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
-      find: 'var wait = isFull ? 0'
-      replace: 'var wait = isFull && bytes < 0 ? 0'
+      find: 'var wait = isFull || '
+      replace: 'var wait = (isFull && bytes < 0) || '
   test: BatchGathererTests.More_bytes_wait_less_and_a_full_gatherer_does_not_wait
 
 - name: 'H11: urgent batches are gathered'
@@ -108,9 +108,9 @@
 - name: 'H12: an edge rests although a line can be urgent'
   patches:
     - file: src/Mis.Edge/EdgeHost.cs
-      find: 'HasUrgentEvents ? null : _streams.Bulk.RoundDue'
-      replace: '_streams.Bulk.RoundDue'
-  test: ReadRestTests.An_edge_whose_lines_can_be_urgent_never_rests
+      find: 'WaitsUntil => HasUrgentEvents || '
+      replace: 'WaitsUntil => '
+  test: PacedRoundTests.An_edge_whose_lines_can_be_urgent_never_rests
 
 - name: 'A new journal file begins before the feed is written'
   patches:
@@ -121,3 +121,10 @@
       find: 'Log.Flush();'
       replace: ''
   test: PacedRoundTests.A_trickle_writes_the_feed_seldom_but_before_every_snapshot
+
+- name: 'H11: another batch overtakes the gathered ones'
+  patches:
+    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+      find: 'if (Due is not null) Due = now;'
+      replace: ''
+  test: UnpacedEdgeTests.It_delays_no_urgent_alarm_of_another_edge

@@ -11,7 +11,7 @@ public sealed class BatchGathererTests
     [InlineData(2, 100_000, 80)]
     [InlineData(7, 100, 380)]
     [InlineData(8, 100, 0)]
-    [InlineData(4, 1024 * 1024, 0)]
+    [InlineData(4, 512 * 1024, 0)]
     public void More_bytes_wait_less_and_a_full_gatherer_does_not_wait(int batches, int bytes, int milliseconds)
     {
         for (var i = 0; i < batches; i++) _gatherer.Add(i, new((ulong)i, 0, 0, 0), bytes, default, Round + (30 * Millisecond));

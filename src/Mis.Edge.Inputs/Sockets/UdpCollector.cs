@@ -170,7 +170,9 @@ public sealed class UdpCollector : IDisposable
             {
                 var count = ReceiveBatch();
                 // The kernel's buffer may be small, so the datagrams wait here for the end of a rest.
-                while (MayWait(count) && _socket.Poll(RestPollMicroseconds, SelectMode.SelectRead)) count = ReceiveBatch(count);
+                var rest = _sink.Rested;
+                while (!rest.IsCompleted && MayWait(count) && _socket.Poll(RestPollMicroseconds, SelectMode.SelectRead))
+                    count = ReceiveBatch(count);
                 HandOn(count);
                 // Waking this thread and the host costs more than several datagrams do, so some more may arrive first.
                 if (_wasEmptied && ReceiveBufferBytes >= PauseBufferBytesMin) _options.Pause();
@@ -218,8 +220,7 @@ public sealed class UdpCollector : IDisposable
         return count;
     }
 
-    private bool MayWait(int count) =>
-        !_sink.Rested.IsCompleted && !_stopping && count is > 0 and < DatagramReader.CountMax && _batchBytes < SlabBytes;
+    private bool MayWait(int count) => !_stopping && count is > 0 and < DatagramReader.CountMax && _batchBytes < SlabBytes;
 
     private void HandOn(int count)
     {

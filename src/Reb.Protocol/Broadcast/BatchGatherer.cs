@@ -26,18 +26,22 @@ public sealed class BatchGatherer<T>(int window)
     public const int BatchesPerSecond = 6;
 
     /// <summary>With this many bytes, the batches do not wait any longer.</summary>
-    public const int MaxBytes = 4 * 1024 * 1024;
+    public const int MaxBytes = 2 * 1024 * 1024;
 
-    private const int BusyBytes = 128 * 1024, BusyPeriodMilliseconds = Rounds.PeriodMilliseconds / 4;
+    private const int BusyBytes = 32 * 1024, BusyPeriodMilliseconds = Rounds.PeriodMilliseconds / 4;
     private const long Second = 1_000_000_000, SavedNanoseconds = 10 * Second;
 
-    // The batches of edges that keep the pace arrive in this time, and must not wait for a cut of the gathered ones.
+    // The batches of edges that keep the pace arrive in this time, and then share their cut with the gathered ones.
     private const long AfterRoundNanoseconds = 10_000_000;
+
+    // An urgent batch waits for the watermarks of the other edges, which their next batches bring.
+    private const int AfterUrgentMilliseconds = 25;
 
     private readonly Dictionary<ushort, long> _paidUntil = [];
     private readonly Queue<T> _batches = [];
     private readonly HashSet<Digest> _digests = [];
     private long _bytes;
+    private Instant? _openUntil;
 
     /// <summary>Gets when <see cref="TryTake"/> returns the batches; null if there are none.</summary>
     public Instant? Due { get; private set; }
@@ -62,7 +66,7 @@ public sealed class BatchGatherer<T>(int window)
     /// <summary>Keeps a batch.</summary>
     /// <param name="batch">The batch.</param>
     /// <param name="digest">Its digest.</param>
-    /// <param name="bytes">Its unpacked length.</param>
+    /// <param name="bytes">The length of its payload.</param>
     /// <param name="now">The time.</param>
     /// <param name="wallNanoseconds">The clock, by which all replicas take their batches at the same moment.</param>
     public void Add(T batch, in Digest digest, int bytes, Instant now, long wallNanoseconds)
@@ -72,8 +76,15 @@ public sealed class BatchGatherer<T>(int window)
         _bytes += bytes;
         var period = _bytes >= BusyBytes ? BusyPeriodMilliseconds : Rounds.PeriodMilliseconds;
         var isFull = _bytes >= MaxBytes || _batches.Count >= window / 2;
-        var wait = isFull ? 0 : Rounds.Until(wallNanoseconds - AfterRoundNanoseconds, period);
+        var wait = isFull || now < _openUntil ? 0 : Rounds.Until(wallNanoseconds - AfterRoundNanoseconds, period);
         Due = Instant.Earlier(Due, new Instant(now.Nanoseconds + wait));
+    }
+
+    /// <summary>The replica takes another batch at once. Those here share its syncs and its cut, so none is overtaken.</summary>
+    public void OnPassed(StreamClass kind, Instant now)
+    {
+        if (kind == StreamClass.Urgent) _openUntil = now.PlusMilliseconds(AfterUrgentMilliseconds);
+        if (Due is not null) Due = now;
     }
 
     /// <summary>Returns the oldest batch, once they are due.</summary>

@@ -147,6 +147,11 @@ public sealed partial class ReliableBroadcast
         return open.Initial == digest ? Verdict.Duplicate : Verdict.Equivocation;
     }
 
+    /// <summary>Returns whether an instance is in the window of a known incarnation, and has had no INITIAL.</summary>
+    public bool Awaits(in InstanceId instance) =>
+        Refuse(instance) is null && _streams.Find(instance.Incarnation) is { } window && OutsideWindow(window, instance.Seq) is null
+        && window.Find(instance.Seq)?.Initial is null;
+
     /// <summary>A vote that arrived over the direct link of <paramref name="from"/> (R1).</summary>
     public Verdict OnVote(ReplicaId from, in Vote vote, Instant now, IBroadcastEffects effects)
     {

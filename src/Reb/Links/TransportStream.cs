@@ -36,9 +36,9 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
         if (_inStart == _inEnd)
         {
             // TLS waits for data with an empty read. That fills the buffer too, which saves a system call.
-            if (buffer.Length >= _in.Length) return await socket.ReceiveAsync(buffer, cancellationToken);
+            if (buffer.Length >= _in.Length) return await ReceiveAsync(buffer, cancellationToken);
             _inStart = 0;
-            _inEnd = await socket.ReceiveAsync(_in, cancellationToken);
+            _inEnd = await ReceiveAsync(_in, cancellationToken);
         }
 
         var count = Math.Min(buffer.Length, _inEnd - _inStart);
@@ -92,6 +92,14 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
     {
         if (disposing) socket.Dispose();
         base.Dispose(disposing);
+    }
+
+    // A peer that never lets a read wait, as with a stream of Pings, must not keep the thread that polls all sockets.
+    private async ValueTask<int> ReceiveAsync(Memory<byte> buffer, CancellationToken cancel)
+    {
+        var receiving = socket.ReceiveAsync(buffer, cancel);
+        if (receiving.IsCompleted) await InlineReads.LeavePollingThread();
+        return await receiving;
     }
 
     private async ValueTask SendAllAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancel)

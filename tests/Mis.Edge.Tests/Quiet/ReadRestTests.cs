@@ -1,5 +1,4 @@
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Tests.Tenants;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Quiet;
@@ -23,23 +22,5 @@ public sealed class ReadRestTests
         Assert.Equal(rests, !rest.End.IsCompleted);
         time.Advance(TimeSpan.FromMilliseconds(ReadRest.Milliseconds));
         Assert.True(rest.End.IsCompleted);
-    }
-
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("pipeline: [{channel: urgent, if: message contains intruder}]", false)]
-    public void An_edge_whose_lines_can_be_urgent_never_rests(string pipeline, bool waits)
-    {
-        using var edge = new SharedEdge(settings: pipeline);
-        for (var i = 0; i < 40; i++)
-        {
-            edge.Send(0, "a line");
-            edge.Pass(10);
-            edge.ReleaseAll();
-        }
-
-        edge.Send(0, "a line");
-        edge.Pass(1);
-        Assert.Equal(waits, edge.Host.WaitsUntil is not null);
     }
 }

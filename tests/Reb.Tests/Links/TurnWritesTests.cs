@@ -53,6 +53,39 @@ public sealed class TurnWritesTests
         Assert.True(InlineReads.TryEnable(socket));
     }
 
+    [Fact]
+    public async Task A_read_that_need_not_wait_leaves_a_borrowed_thread()
+    {
+        using var listener = new TcpListener(OwnAddress.AnyPort);
+        listener.Start();
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await sender.ConnectAsync(listener.LocalEndpoint);
+        var socket = await listener.AcceptSocketAsync();
+        await using var stream = new TransportStream(socket);
+        stream.StartBuffering();
+        await sender.SendAsync(new byte[1]);
+        await Wait.UntilAsync(() => socket.Available > 0);
+
+        // The pool can finish a read before its caller looks, so not every one shows it.
+        await Wait.UntilAsync(async () =>
+        {
+            var isOnPool = Task.FromResult(false);
+            var borrowed = new Thread(() => isOnPool = ReadAsync());
+            borrowed.Start();
+            borrowed.Join();
+            var hasLeft = await isOnPool;
+            await sender.SendAsync(new byte[1]);
+            await Wait.UntilAsync(() => socket.Available > 0);
+            return hasLeft;
+        }, () => "every read stayed on the borrowed thread");
+
+        async Task<bool> ReadAsync()
+        {
+            Assert.Equal(1, await stream.ReadAsync(new byte[8]));
+            return Thread.CurrentThread.IsThreadPoolThread;
+        }
+    }
+
     private async Task<LinkManager> ConnectAsync(LinkWorld world)
     {
         var (edge, atEdge) = world.Dial(options: _withoutPings);

@@ -81,6 +81,15 @@ public sealed class PacedRoundTests
         Assert.True(domain.CoreDisk.LengthOf(Feed) > lengths.Max());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_edge_whose_lines_can_be_urgent_never_rests(bool hasUrgentLines)
+    {
+        using var domain = Trickling(edges: 1, hasUrgentLines);
+        Assert.Equal(hasUrgentLines, domain.Edge.WaitsUntil is null);
+    }
+
     [Fact]
     public void An_event_of_the_edge_itself_does_not_wait()
     {

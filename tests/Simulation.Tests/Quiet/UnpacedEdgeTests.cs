@@ -35,6 +35,19 @@ public sealed class UnpacedEdgeTests
     }
 
     [Fact]
+    public void It_delays_no_urgent_alarm_of_another_edge()
+    {
+        using var domain = AfterBurst([Period, 0], isFirstUrgent: true);
+        foreach (var pause in (int[])[60, 121, 182])
+        {
+            domain.UntilBatch();
+            domain.Pass(pause);
+            domain.Send("an intruder");
+            Assert.InRange(domain.UntilAlarm(), 0, 2 * RoundTrip);
+        }
+    }
+
+    [Fact]
     public void Its_urgent_batches_do_not_wait()
     {
         using var domain = AfterBurst([0], isFirstUrgent: true);

@@ -117,7 +117,7 @@ public sealed partial class BroadcastProtocol : IProtocol
         if (envelope.Content == EnvelopeContent.DeliveredQuestion) return Answer(envelope, now.Now);
         if (!_intake.TryTake(envelope, frame, out var taken)) return false;
         if (taken is not { } initial) return true;
-        if (!TryGather(initial, now)) Take(initial, now.Now);
+        if (!TryGather(initial, now) && Take(initial, now.Now)) _gathered.OnPassed(initial.Header.Instance.Stream.Class, now.Now);
         TakeGathered(now.Now);
         return true;
     }
@@ -267,8 +267,9 @@ public sealed partial class BroadcastProtocol : IProtocol
     {
         var stream = initial.Header.Instance.Stream;
         if (stream.Class != StreamClass.Bulk || !initial.Authentic || PacedTenants(stream.Source) is not { } tenants) return false;
+        if (IsTooLarge(initial.Header) || !Core.Awaits(initial.Header.Instance)) return false; // It costs no sync.
         if (!_gathered.Exceeds(stream.Source, tenants, now.Now)) return false;
-        _gathered.Add(initial, initial.Digest, initial.Header.UnpackedLength, now.Now, now.WallNanoseconds);
+        _gathered.Add(initial, initial.Digest, initial.Header.PayloadLength, now.Now, now.WallNanoseconds);
         _gatheredCount.Add();
         return true;
     }
@@ -278,15 +279,19 @@ public sealed partial class BroadcastProtocol : IProtocol
         while (_gathered.TryTake(now, out var initial)) Take(initial, now);
     }
 
-    private void Take(in AcceptedInitial initial, Instant now)
+    // A batch that is too long when unpacked gets no vote, so that no reader has to unpack it.
+    private bool IsTooLarge(in BatchHeader header) => header.UnpackedLength > _domain.Protocol.BatchBytesMax;
+
+    /// <summary>Passes a batch to the core, and returns whether that has accepted it.</summary>
+    private bool Take(in AcceptedInitial initial, Instant now)
     {
-        if (_quota?.Defers(initial.Header, now) == true) return;
-        // A batch that is too long when unpacked gets no vote, so that no reader has to unpack it.
-        var verdict = initial.Header.UnpackedLength > _domain.Protocol.BatchBytesMax
+        if (_quota?.Defers(initial.Header, now) == true) return false;
+        var verdict = IsTooLarge(initial.Header)
             ? Verdict.TooLarge
             : Core.OnInitial(initial.Header.Instance, initial.Digest, initial.Batch, initial.Authentic, now, this);
         _onInitial.Count(verdict);
         if (verdict == Verdict.Accepted) _quota?.Charge(initial.Header, initial.Batch.Payload, now);
+        return verdict == Verdict.Accepted;
     }
 
     private bool TakeBacklog(in Envelope envelope, Instant now)
