@@ -2,7 +2,7 @@
 
 - name: 'H1: each edge has its own rounds'
   patches:
-    - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
+    - file: src/Reb.Protocol/Rounds.cs
       find: 'period - (wallNanoseconds % period)'
       replace: 'period'
   test: PacedRoundTests.A_trickle_makes_one_cut_in_a_period_with_any_number_of_edges

@@ -2,21 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Massif.Reb.Protocol;
 
-/// <summary>The times at which edges send small bulk batches, and at which replicas take those that they have gathered.</summary>
-public static class Rounds
-{
-    /// <summary>The default time between two rounds, in milliseconds.</summary>
-    public const int PeriodMilliseconds = 400;
-
-    /// <summary>Returns the nanoseconds until a clock next reaches a multiple of a period.</summary>
-    public static long Until(long wallNanoseconds, int periodMilliseconds)
-    {
-        var period = periodMilliseconds * 1_000_000L;
-        return period - (wallNanoseconds % period);
-    }
-}
-
-/// <summary>Keeps the bulk batches of edges that send more often than rounds need, so that they share syncs, votes and cuts (H11).</summary>
+/// <summary>Keeps the bulk batches of edges that send too often, so that they share syncs, votes and cuts (H11).</summary>
 /// <remarks>It is local to a replica, and never affects what is decided. To the protocol, it looks like a slow network.</remarks>
 /// <typeparam name="T">A batch.</typeparam>
 /// <param name="window">The window of the broadcast.</param>

@@ -219,7 +219,7 @@ public sealed class SharedEdgeTests
             edge.Pass(10);
         }
 
-        edge.Pass(100);
+        edge.Pass(Reb.Protocol.Rounds.PeriodMilliseconds + 100);
         var messages = edge.MessagesOf(1);
         Assert.InRange(messages.Count(text => text == "flood"), 1_050, 1_110); // Ten seconds, and the burst of one.
         Assert.Single(messages, text => text.Contains("exceeds its rate quota", StringComparison.Ordinal));

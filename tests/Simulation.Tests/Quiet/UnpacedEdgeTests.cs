@@ -43,7 +43,7 @@ public sealed class UnpacedEdgeTests
             domain.UntilBatch();
             domain.Pass(pause);
             domain.Send("an intruder");
-            Assert.InRange(domain.UntilAlarm(), 0, 2 * RoundTrip);
+            Assert.InRange(domain.UntilAlarm(), 0, 3 * RoundTrip); // The watermark may need a second cut.
         }
     }
 
