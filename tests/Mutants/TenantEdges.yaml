@@ -10,8 +10,8 @@
 - name: The cores trust an edge to obey its credit (R18)
   patches:
     - file: src/Reb/Protocols/Broadcast/BroadcastProtocol.cs
-      find: 'now.Now) == true) return true;'
-      replace: 'now.Now) == true && !_runs) return true;'
+      find: 'now) == true) return false;'
+      replace: 'now) == true && !_runs) return false;'
   test: TenantEdgeTests.The_cores_defer_a_faulty_edge_above_its_rate_and_no_other_tenant
 
 - name: A shared edge pauses no tenant (R18)
