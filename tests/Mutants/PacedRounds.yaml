@@ -127,4 +127,4 @@
     - file: src/Reb.Protocol/Broadcast/BatchGatherer.cs
       find: 'if (Due is not null) Due = now;'
       replace: ''
-  test: UnpacedEdgeTests.It_delays_no_urgent_alarm_of_another_edge
+  test: BatchGathererTests.Another_batch_takes_the_gathered_ones_along_and_an_urgent_one_also_the_next

@@ -26,6 +26,19 @@ public sealed class BatchGathererTests
     }
 
     [Theory]
+    [InlineData(StreamClass.Bulk, 380)]
+    [InlineData(StreamClass.Urgent, 0)]
+    public void Another_batch_takes_the_gathered_ones_along_and_an_urgent_one_also_the_next(StreamClass kind, int nextWaits)
+    {
+        _gatherer.Add(1, default, 100, default, Round + (30 * Millisecond));
+        _gatherer.OnPassed(kind, default);
+        Assert.True(_gatherer.TryTake(default, out _));
+        Assert.False(_gatherer.TryTake(default, out _));
+        _gatherer.Add(2, default, 100, default, Round + (30 * Millisecond));
+        Assert.Equal(new Instant(nextWaits * Millisecond), _gatherer.Due);
+    }
+
+    [Theory]
     [InlineData(1, 5, false)]
     [InlineData(1, 20, true)]
     [InlineData(4, 20, false)]

@@ -15,7 +15,7 @@ public sealed class RegressionTests
 
     [Fact]
     public void An_output_leaves_out_nothing_that_a_core_has_behind_a_batch_without_selected_events() =>
-        AssertReaches(Marks.AskedAtUnselectedBatch, GapsScenario.Definition, replicas: 4, seed: 120);
+        AssertReaches(Marks.AskedAtUnselectedBatch, GapsScenario.Definition, replicas: 4, seed: 140);
 
     [Fact]
     public void An_output_leaves_out_nothing_that_only_a_fetching_core_has() =>

@@ -64,7 +64,7 @@ public sealed class UnpacedEdgeTests
     {
         using var domain = AfterBurst([0]);
         domain.HasTrickle = false;
-        domain.Pass(2 * Period);
+        domain.Pass(5 * Period / 2); // Far from a round.
         domain.Send("an intruder");
         Assert.InRange(domain.UntilAlarm(), 0, RoundTrip);
     }
