@@ -100,8 +100,9 @@ public sealed class Replica
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);
-        // A batch may be evaluated in the cut that orders it, so workers get it as soon as it is delivered.
-        deliveries.Delivered = (header, payload) =>
+        // A batch may be evaluated in the cut that orders it, so workers get it as soon as it is delivered. The cut of a
+        // gathered one follows its delivery at once, so they get that while it waits.
+        deliveries.Delivered = Broadcast.Gathered = (header, payload) =>
         {
             if (header.Instance.Seq > Order.Core.HandedOn(header.Instance.Incarnation))
                 state.Of(header)?.Prepared.Offer(header, payload);

@@ -76,6 +76,9 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Gets the function that returns for how many tenants an edge sends in rounds; null for one that need not (H11).</summary>
     public Func<ushort, int?> PacedTenants { get; init; } = static _ => null;
 
+    /// <summary>Gets or sets an observer of the batches that are gathered. They may never be delivered.</summary>
+    public Action<BatchHeader, ReadOnlyMemory<byte>>? Gathered { get; set; }
+
     /// <summary>
     /// Returns the last seq that a source said to have in the spool of an incarnation; 0 if it said nothing, or has a newer spool.
     /// </summary>
@@ -271,6 +274,7 @@ public sealed partial class BroadcastProtocol : IProtocol
         if (!_gathered.Exceeds(stream.Source, tenants, now.Now)) return false;
         _gathered.Add(initial, initial.Digest, initial.Header.PayloadLength, now.Now, now.WallNanoseconds);
         _gatheredCount.Add();
+        Gathered?.Invoke(initial.Header, initial.Batch.Payload);
         return true;
     }
 
