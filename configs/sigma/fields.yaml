@@ -25,6 +25,9 @@ transformations:
     value: 'host.name?, user.name?'
     rule_conditions: [{type: logsource, category: process_creation}]
   - type: field_name_mapping
+    mapping: {CurrentDirectory: [labels.cwd, labels.directory]} # Sysmon, and auditd or sudo
+    rule_conditions: [{type: logsource, category: process_creation, product: linux}]
+  - type: field_name_mapping
     mapping:
       Image: process.executable
       CommandLine: process.command_line
@@ -477,7 +480,9 @@ transformations:
   - type: field_name_mapping
     mapping:
       type: labels.audit_type
-      name: file.path
+      name: [file.path, labels.old_path]
+      cwd: labels.directory
+      proctitle: process.command_line
       nametype: labels.path_type
       exe: process.executable
       comm: labels.command

@@ -3,6 +3,7 @@ using System.Net;
 using System.Numerics;
 using System.Text;
 using Massif.Events;
+using Massif.Get.Audit;
 using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
@@ -45,6 +46,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     private readonly Counters _counters;
     private readonly Queue<(long Message, long Question)> _questions = [];
     private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
+    private readonly AuditIntake<Sender> _audit = new();
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly Counters.Counter _bytes;
     private readonly Counters.Counter _waiting;
@@ -100,7 +102,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(
         Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), _purges.NextDeadline),
-        Instant.Earlier(_events?.NextDeadline, Commands?.NextDeadline));
+        Instant.Earlier(Instant.Earlier(_events?.NextDeadline, _audit.NextDeadline), Commands?.NextDeadline));
 
     /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
     public long ProbeBytes => _events?.MemoryBytes ?? 0;
@@ -111,6 +113,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
 
     public void Configure(CentralDocument document, IReadOnlyList<InputOptions> inputs, ClockReading now)
     {
+        _audit.Records.EndAll(now.Now.Nanoseconds);
+        PassRecords(now);
         Release(KeptEvents.All, now);
         _inputs = InputState.Of(inputs, _inputs, _counters);
         if (_options.Probes.Count + _options.Pipeline.Count == 0)
@@ -137,6 +141,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
+            case EdgeInputKind.Durable when AskerOf(input) is { } asker && _audit.TryDefer(input, asker.Number, now.Now): break;
             case EdgeInputKind.Durable: AskDurable(input, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
@@ -153,6 +158,9 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     /// <summary>Ends a turn: everything that was added in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
+        _audit.EndAwaited(now.Now);
+        PassRecords(now);
+        while (_audit.TryTakeQuestion(out var question)) AskDurable(question, now);
         if (_events?.NextDeadline <= now.Now)
         {
             _events.Advance(now.Now);
@@ -212,6 +220,8 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
+        _audit.Records.EndAll(now.Now.Nanoseconds);
+        PassRecords(now);
         Release(KeptEvents.All, now);
         _queue.Flush();
     }
@@ -234,7 +244,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         if (question.InputNumber != EdgeInput.NoInput)
         {
             // Before an input has asked, the pipeline does not know that a sender waits.
-            var asker = question.Connection == 0 ? _inputs[question.InputNumber] : _connections.InputOf(question.Connection);
+            var asker = AskerOf(question);
             if (!question.CanWait) Release(asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All, now);
             asker?.IsAwaited = !question.CanWait;
         }
@@ -242,6 +252,10 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         if (question.CanWait) _positions.Add((new(question.InputNumber), question.Count));
         else _questions.Enqueue((_queue.Next, question.Count));
     }
+
+    private InputState? AskerOf(in EdgeInput question) => question.InputNumber == EdgeInput.NoInput ? null
+        : question.Connection == 0 ? _inputs[question.InputNumber]
+        : _connections.InputOf(question.Connection);
 
     private void Release(KeptEvents which, in ClockReading now)
     {
@@ -366,6 +380,26 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         InputState input, ReadOnlySpan<byte> text, MessageFacts facts, IpAddress? peer, bool isCut, in ClockReading now,
         SourceMark mark = default)
     {
+        const int FactsBytes = 4 * 1024; // They are sent before the text.
+        var sequence = mark.IsSet ? SourceMark.GroupOf(mark.Origin) : (uint?)null;
+        var bytesMax = Math.Max(input.Options.Messages.BytesMax, MessageBytesMax) - FactsBytes;
+        var sender = new Sender(input, facts, peer, mark);
+        var from = new AuditSender(input.Number, peer, facts) { Sequence = sequence, BytesMax = bytesMax };
+        var result = _audit.Records.Take(text, isCut, from, sender, now.Now.Nanoseconds);
+        if (result == JoinResult.Repeated) _repeats.Add();
+        if (result != JoinResult.Passed) PassRecords(now);
+        else Store(text, isCut, sequence is { } held && _audit.Records.HoldsOf(held) ? sender with { Mark = default } : sender, now);
+    }
+
+    private void PassRecords(in ClockReading now)
+    {
+        while (_audit.Records.TryRelease(now.Now.Nanoseconds, out var joined))
+            Store(joined.Text, joined.IsCut, joined.CoversEarlier ? joined.Receipt : joined.Receipt with { Mark = default }, now);
+    }
+
+    private void Store(ReadOnlySpan<byte> text, bool isCut, in Sender sender, in ClockReading now)
+    {
+        var (input, facts, peer, mark) = sender;
         input.Count(isCut);
         facts = Renamed(facts);
         if (input.Options.Messages.Forbidden is { IsEmpty: false } forbidden)
@@ -424,4 +458,6 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     {
         (_bytes.Value, _waiting.Value, _lost.Value) = (_queue.Bytes, _queue.Next - _queue.Acknowledged, _queue.Lost);
     }
+
+    private readonly record struct Sender(InputState Input, MessageFacts Facts, IpAddress? Peer, SourceMark Mark);
 }

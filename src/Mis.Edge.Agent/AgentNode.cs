@@ -1,3 +1,4 @@
+using Massif.Get.Audit;
 using Massif.Hosting;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
@@ -203,6 +204,7 @@ public sealed partial class AgentNode : INode
         bound.Add("incomplete messages", EdgeOptions.PartialFrameBytesDefault);
         bound.Add("messages waiting to be written to disk", 2 * MessageQueue.UnsyncedBytesMax);
         bound.Add("marks of queued messages", QueueMarks.MemoryBytes);
+        bound.Add("audit records", AuditJoiner.MemoryBytes);
         if (_host.ProbeBytes > 0) bound.Add("probe state, pipeline windows and their parsers", _host.ProbeBytes);
         if (_commands is not null) bound.Add("command states", 16L * CommandPoll.ResponseBytesMax);
         foreach (var input in _options.Inputs)

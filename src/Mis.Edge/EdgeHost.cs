@@ -176,7 +176,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         Instant.Earlier(
             Instant.Earlier(_lookForRoom, _sources.NextCheck), Instant.Earlier(_path.NextDeadline, Tenants.Pauses.NextDeadline)),
         Instant.Earlier(
-            Instant.Earlier(_streams.NextDeadline, Modules.NextDeadline),
+            Instant.Earlier(_streams.NextDeadline, Instant.Earlier(Modules.NextDeadline, _path.Records.NextDeadline)),
             Instant.Earlier(_pair?.NextDeadline, Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
 
     internal EdgeTenants Tenants => _path.Tenants;
@@ -192,7 +192,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         bound.Add("incomplete messages (partial_frames_mib)", partial);
         foreach (var input in _options.Inputs)
             bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes());
-        _path.AddTo(bound);
+        PathMemory.AddTo(bound, _path, _options.Parsers);
         foreach (var stream in _streams.All) stream.AddTo(bound);
     }
 
@@ -252,6 +252,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Ends a turn: everything published in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
+        _durability.PassRecords(now);
         _path.EndTurn(now);
         _durability.AskDeferred(now);
         _path.Release(now);
@@ -288,6 +289,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Continues in the next epoch. Senders and their connections notice nothing.</summary>
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
+        _path.Records.Release(now, all: true);
         _path.PassWaiting();
         // The first marks must not pass events that the pipeline keeps from before.
         if (parts.Domain.Has(Feature.SourceMarks) && !_path.Parts.Domain.Has(Feature.SourceMarks)) _path.Release(now, KeptEvents.All);
@@ -366,6 +368,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
+        _path.Records.Release(now, all: true);
+        _durability.PassRecords(now);
         _path.PassWaiting();
         _durability.AskDeferred(now);
         _path.Release(now, KeptEvents.All);

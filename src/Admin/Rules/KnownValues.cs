@@ -3,6 +3,7 @@ using Massif.Cep.Lint;
 using Massif.Client.Queries;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Get.Audit;
 using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Admin;
@@ -51,7 +52,10 @@ internal static partial class KnownValues
     {
         var known = new Dictionary<string, HashSet<string>>
         {
-            [Action] = [.. typeof(EventActions).GetProperties().Select(word => $"{word.GetValue(null)}"), "source_unparsed"],
+            [Action] =
+            [
+                .. typeof(EventActions).GetProperties().Select(word => $"{word.GetValue(null)}"), .. AuditParser.Actions, "source_unparsed",
+            ],
             [Dataset] =
             [
                 .. typeof(Datasets).GetProperties().Select(word => $"{word.GetValue(null)}"),

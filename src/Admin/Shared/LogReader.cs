@@ -3,6 +3,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Framing;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.Processing.LogFiles;
 
@@ -32,25 +33,37 @@ internal sealed record LogOptions(string App = "", TimeZoneInfo? Zone = null)
 /// <param name="options">What is known about the log.</param>
 internal sealed class LogReader(Stream input, EventTranslator translator, LogOptions options) : IDisposable
 {
+    private const long LineNanoseconds = 1_000_000; // A log has no pace, so audit events wait for a number of lines.
+
     // The draft cuts and flags a longer line.
     private readonly LineReader _lines = new(input, EventDraft.RawBytesMax, options.Name) { KeepsOrder = options.KeepsOrder };
     private readonly LogZones? _zones = options.Zone is null ? null : new(options.Zone) { IsSequential = true };
     private readonly ParserFailures _failures = new();
-    private readonly AuditRecords _audit = new();
+    private readonly ParentPrograms _parents = new();
+    private readonly AuditJoiner<bool> _audit = new();
     private readonly Queue<byte[]> _records = []; // Of an envelope that follows a syslog header.
+    private long _now;
+    private bool _hasEnded;
     private MessageFacts _known = new() { MayHaveHeader = options.App.Length == 0, App = Encoding.UTF8.GetBytes(options.App) };
 
-    /// <summary>Gets the event of the last line.</summary>
+    /// <summary>Gets the last event.</summary>
     public EventDraft Draft { get; init; } = new();
 
-    /// <summary>Reads the next line. False at the end.</summary>
+    /// <summary>Reads the next event, which is one line or the records of an audit event. False at the end.</summary>
     /// <exception cref="IOException">The log cannot be read.</exception>
     public bool Read()
     {
-        var line = ReadOnlyMemory<byte>.Empty;
-        if (_records.Count == 0 && !_lines.TryRead(out line)) return false;
-        if (line.Length <= EventDraft.RawBytesMax) MessageRecords.Split(line.Span, isCut: false, _known)?.ForEach(_records.Enqueue);
-        Translate(_records.TryDequeue(out var record) ? record : line.Span);
+        JoinedRecords<bool> joined;
+        while (!_audit.TryRelease(_now, out joined))
+        {
+            if (_hasEnded) return false;
+            var line = ReadOnlyMemory<byte>.Empty;
+            _hasEnded = _records.Count == 0 && !_lines.TryRead(out line);
+            if (_hasEnded) _audit.EndAll(_now);
+            else if (TryTranslate(line.Span)) return true;
+        }
+
+        Translate(joined.Text, joined.IsCut ? EventFlags.Truncated : EventFlags.None);
         return true;
     }
 
@@ -75,8 +88,19 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
         input.Dispose();
     }
 
+    /// <summary>Translates a line, or the next record of an envelope. False if it is a part of an audit event.</summary>
+    private bool TryTranslate(ReadOnlySpan<byte> line)
+    {
+        var isCut = line.Length > EventDraft.RawBytesMax;
+        if (!isCut) MessageRecords.Split(line, isCut: false, _known)?.ForEach(_records.Enqueue);
+        if (_records.TryDequeue(out var record)) line = record;
+        if (_audit.Take(line, isCut, new(Known: _known), receipt: default, _now += LineNanoseconds) != JoinResult.Passed) return false;
+        Translate(line, EventFlags.None);
+        return true;
+    }
+
     /// <summary>A line at which a parser fails is read without it.</summary>
-    private void Translate(ReadOnlySpan<byte> line)
+    private void Translate(ReadOnlySpan<byte> line, EventFlags flags)
     {
         var end = options.WrittenUntil ?? (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;
         if (_known.WrittenUntil != end) _known = _known with { WrittenUntil = end };
@@ -87,8 +111,8 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
             Known = _known,
             Zones = _zones,
             Failures = _failures,
-            Audit = _audit,
+            Parents = _parents,
         };
-        translator.TranslateDespiteFailures(line, context, Draft, EventFlags.None);
+        translator.TranslateDespiteFailures(line, context, Draft, flags);
     }
 }

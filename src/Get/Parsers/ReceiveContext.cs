@@ -1,5 +1,5 @@
 using Massif.Events;
-using Massif.Get.Audit;
+using Massif.Get.Processes;
 
 namespace Massif.Get.Parsers;
 
@@ -45,8 +45,8 @@ public readonly record struct ReceiveContext
     /// <summary>Gets the parsers that are left out because they fail; null for none.</summary>
     public ParserFailures? Failures { get; init; }
 
-    /// <summary>Gets the earlier records of audit systems, which complete later ones; null to leave each as it is.</summary>
-    public AuditRecords? Audit { get; init; }
+    /// <summary>Gets the programs in earlier audit events, which complete later ones; null to leave each as it is.</summary>
+    public ParentPrograms? Parents { get; init; }
 
     /// <summary>Gets the years of the log to which the message belongs; null if its first year is not known.</summary>
     public LogYears? Years { get; init; }

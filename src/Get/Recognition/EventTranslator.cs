@@ -118,7 +118,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (pod is { } reserved) PodFields.Restore(reserved, context.Known!, draft);
         if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
         ForbiddenFields.Enforce(draft, context);
-        context.Audit?.Complete(draft, context.PeerAddress);
+        context.Parents?.Complete(draft, context.PeerAddress);
         ForbiddenFields.Enforce(draft, context); // Twice, as when another thread completes the record.
         if (!context.DefersTime) AdjustTime(draft, context);
     }

@@ -12,13 +12,25 @@ internal sealed class JournalEntry(IReadOnlyDictionary<string, byte[]> fields)
 
     /// <summary>The fields that are used. The cursor and the time are always there.</summary>
     public const string Fields =
-        "MESSAGE,PRIORITY,SYSLOG_FACILITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_COMM,_HOSTNAME,_PID,_SOURCE_REALTIME_TIMESTAMP,_SYSTEMD_UNIT,_UID";
+        "MESSAGE,PRIORITY,SYSLOG_FACILITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_COMM,_HOSTNAME,_PID,_SOURCE_REALTIME_TIMESTAMP,_SYSTEMD_UNIT,_UID,"
+        + "_AUDIT_ID";
 
     /// <summary>Gets its place in the journal.</summary>
     public string Cursor => Encoding.ASCII.GetString(Of("__CURSOR"));
 
-    /// <summary>Gets the message, as the program wrote it.</summary>
-    public byte[] Message => Of("MESSAGE");
+    /// <summary>Gets the message, as the program wrote it. An audit record gets back the stamp that links it to its event.</summary>
+    public byte[] Message
+    {
+        get
+        {
+            var message = Of("MESSAGE");
+            if (Number("_AUDIT_ID", uint.MaxValue) is not { } serial) return message;
+            if (Number("_SOURCE_REALTIME_TIMESTAMP", long.MaxValue) is not { } time) return message;
+            var type = message.AsSpan().IndexOf((byte)' ') is >= 0 and var space ? space : message.Length;
+            var stamp = FormattableString.Invariant($" msg=audit({time / 1_000_000}.{time / 1_000 % 1_000:000}:{serial}):");
+            return [.. "type="u8, .. message[..type], .. Encoding.ASCII.GetBytes(stamp), .. message[type..]];
+        }
+    }
 
     /// <summary>
     /// Gets what the journal knows of the message. The host, the process, the unit and the user come from the system. The program names

@@ -1,4 +1,5 @@
 using Massif.Events;
+using Massif.Get.Audit;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
@@ -8,20 +9,35 @@ namespace Massif.Mis.Edge.Processing.Parsers;
 /// <summary>The parsers in code that a file names with <c>builtin</c>. An edge uses them only through such a file.</summary>
 internal static class BuiltinParsers
 {
-    /// <summary>Gets their names, which are also their datasets, in the order in which they are tried.</summary>
-    public static List<string> Names { get; } = [Datasets.Sshd.Text, Datasets.Pam.Text];
+    private static readonly Dictionary<string, IMessageParser> OfAudit = new()
+    {
+        ["auditd"] = new AuditParser(isOfJournal: false),
+        ["auditd.journal"] = new AuditParser(isOfJournal: true),
+        ["auditd.laurel"] = new LaurelParser(),
+    };
 
-    /// <summary>Gets the names of the fields that their events can have, except those of the header.</summary>
-    public static IReadOnlyList<string> Fields { get; } =
+    private static readonly string[] LoginFields =
     [
         "event.action", "event.category", "event.outcome", "labels.invalid_user", "labels.method", "network.protocol", "source.domain",
         "source.ip", "source.port", "source.user.name", "user.name",
     ];
 
+    /// <summary>Gets the names of those that are tried before all other parsers, in that order.</summary>
+    public static List<string> First { get; } = [Datasets.Sshd.Text, Datasets.Pam.Text];
+
+    /// <summary>Gets the names of all.</summary>
+    public static List<string> Names { get; } = [.. First, .. OfAudit.Keys];
+
+    /// <summary>Returns the dataset of one.</summary>
+    public static string DatasetOf(string name) => name.Split('.')[0];
+
+    /// <summary>Returns the names of the fields that its events can have, except those of the header.</summary>
+    public static IReadOnlyList<string> FieldsOf(string name) => OfAudit.ContainsKey(name) ? AuditParser.Fields : LoginFields;
+
     /// <summary>Returns the code with this name, followed by the messages of a file if it has any.</summary>
     public static IMessageParser Of(string name, DefinedParser messages)
     {
-        var code = ParserList.Standard.Messages.Single(one => one.Name!.Text == name).Parser;
+        var code = OfAudit.GetValueOrDefault(name) ?? ParserList.Standard.Messages.Single(one => one.Name!.Text == name).Parser;
         return messages.Forms.Count == 0 ? code : new ExtendedParser(code, messages);
     }
 }

@@ -105,14 +105,15 @@ public static class ParserFile
             Prefixes = prefixes,
         };
         var reader = builtin is null ? parser : BuiltinParsers.Of(builtin, parser);
-        var versioned = new Versioned<IMessageParser>(reader, version) { Name = name, IsFromFile = builtin is null, IsPartial = isPartial };
+        var versioned = new Versioned<IMessageParser>(reader, version) { Name = name, IsPartial = isPartial };
+        versioned = versioned with { IsFromFile = builtin is null || !BuiltinParsers.First.Contains(builtin) };
         versioned = versioned with { Programs = programs, IsOfDevice = isOfDevice || isExclusive, IsExclusive = isExclusive };
         return new(root.File, versioned, examples)
         {
             Dataset = dataset,
             Builtin = builtin,
             Warnings = [.. messages.SelectMany(UnknownKeysOf)],
-            Fields = [.. builtin is null ? parser.Fields : BuiltinParsers.Fields.Union(parser.Fields)],
+            Fields = [.. builtin is null ? parser.Fields : BuiltinParsers.FieldsOf(builtin).Union(parser.Fields)],
         };
     }
 
@@ -121,7 +122,8 @@ public static class ParserFile
         var names = BuiltinParsers.Names;
         var builtin = root.Value("builtin", text => names.Find(name => name == text), string.Join(", ", names), required: false);
         if (builtin is null) return null;
-        if (dataset is not null && dataset.Text != builtin) root.Error("dataset", "does not match the built-in parser", builtin);
+        var own = BuiltinParsers.DatasetOf(builtin);
+        if (dataset is not null && dataset.Text != own) root.Error("dataset", "does not match the built-in parser", own);
         foreach (var key in KeysOfCode.Where(root.Has)) root.Error(key, "cannot be used with builtin: the built-in parser defines it");
         return builtin;
     }

@@ -13,9 +13,6 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
 {
     private const string Prefix = "parsers/";
 
-    // The edge adds these to the record of a command, from the records around it.
-    private static readonly string[] OfAuditd = ["process.parent.executable", "user.id", "user.name"];
-
     private static readonly Lazy<ParserSet> Included = new(ReadIncluded);
 
     /// <summary>Gets the parsers that come with the program (<c>configs/parsers</c>).</summary>
@@ -100,7 +97,7 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     /// <summary>Gets the datasets, and which fields their events can have besides those of the header.</summary>
     public IEnumerable<(string Dataset, IEnumerable<string> Fields)> Fields => Files
         .Select(one => (one.Dataset.Text, (IEnumerable<string>)one.Fields))
-        .Concat([(Datasets.Generic.Text, []), ("auditd", OfAuditd)]);
+        .Append((Datasets.Generic.Text, []));
 
     /// <summary>Returns a set that has no other parser for messages; null if there is none with this name.</summary>
     /// <remarks>
@@ -117,10 +114,10 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         return new([.. Files.Where(one => one.Parser.Name!.Text == name)], new(parsers));
     }
 
-    /// <summary>Returns the set of these parsers, and of those that have no file. Files with <c>builtin</c> come first.</summary>
+    /// <summary>Returns the set of these parsers, and of those that have no file. Those of sshd and PAM come first.</summary>
     public static ParserSet Of(IReadOnlyList<ParserOfFile> files)
     {
-        ParserOfFile[] ordered = [.. files.OrderBy(file => file.Builtin is { } name ? BuiltinParsers.Names.IndexOf(name) : int.MaxValue)];
+        ParserOfFile[] ordered = [.. files.OrderBy(file => (uint)BuiltinParsers.First.IndexOf(file.Builtin ?? ""))];
         return new(ordered, new(ParserList.Standard with { Messages = [.. MessagesOf(ordered)] }));
     }
 

@@ -1,7 +1,7 @@
 using Massif.Cep.Probes;
 using Massif.Events;
-using Massif.Get.Audit;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
@@ -180,7 +180,7 @@ public sealed class MessageBundle
     internal bool SetEvent(int number, EventDraft? draft)
     {
         _hasEvent[number] = draft is not null && _events.TrySet(number, draft);
-        if (!_hasEvent[number] || AuditRecords.Completes(draft!.Dataset)) _needsHost = true;
+        if (!_hasEvent[number] || ParentPrograms.Completes(draft!.Dataset)) _needsHost = true;
         return draft is null || _hasEvent[number];
     }
 

@@ -21,6 +21,23 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
     public void AskOrDefer(in EdgeInput question, in ClockReading now)
     {
         var tenant = path.Tenants.Of(TenantOf(question));
+        var asker = question.InputNumber == EdgeInput.NoInput ? null : AskerOf(question);
+        if (asker is null || !path.Records.TryDefer(tenant, question, asker.Number, now.Now)) AskBehindMembers(question, tenant, now);
+    }
+
+    /// <summary>Passes on the audit events that wait no longer, and then the questions that have waited for them.</summary>
+    public void PassRecords(in ClockReading now)
+    {
+        path.Records.Release(now);
+        while (path.Records.TryTakeQuestion(out var tenant, out var question))
+        {
+            path.PassLocal();
+            AskBehindMembers(question, tenant, now);
+        }
+    }
+
+    private void AskBehindMembers(in EdgeInput question, TenantPath tenant, in ClockReading now)
+    {
         if (path.Routed is null || (path.Routed.IsEmpty && _deferred.Count == 0)) Ask(question, tenant, now);
         else _deferred.Enqueue((path.Routed.Await(), tenant, question));
     }

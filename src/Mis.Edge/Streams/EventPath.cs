@@ -1,8 +1,8 @@
 using System.Globalization;
 using Massif.Events;
-using Massif.Get.Audit;
 using Massif.Get.Framing;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
 using Massif.Hosting.Members;
@@ -68,7 +68,7 @@ internal sealed class EventPath
         _inputs = InputState.Of(options.Inputs, [], parts.Counters);
         Tenants = new(options, parts, sources, _commands.Demands.IsOn);
         _owner = Tenants.Owner;
-        Repeats = new(streams);
+        (Repeats, Records) = (new(streams), new(Parse, now => ReadClock(now)));
         Placer = new(streams, Tenants.Pauses, Repeats);
         OnRoutingChanged();
         _internal = new(parts.Domain[parts.Self].Id);
@@ -90,6 +90,8 @@ internal sealed class EventPath
 
     public RepeatFilter Repeats { get; }
 
+    public HeldRecords Records { get; }
+
     public IReadOnlyList<InputState> Inputs => _inputs;
 
     public EdgeTenants Tenants { get; }
@@ -98,6 +100,8 @@ internal sealed class EventPath
     public EventPipeline? Pipeline => _owner.Pipeline;
 
     public RoutedMessages? Routed => _routed;
+
+    public bool HasAccessPoints => _waiting is not null;
 
     /// <summary>Gets the latest trusted time.</summary>
     public TrustedTime Trusted => _trusted;
@@ -114,6 +118,7 @@ internal sealed class EventPath
 
     public void Configure(IReadOnlyList<InputOptions> inputs, IReadOnlyList<StepOptions> central, in ClockReading now)
     {
+        Records.Release(now, all: true);
         Read(now);
         Release(now, KeptEvents.All);
         _inputs = InputState.Of(inputs, _inputs, Parts.Counters);
@@ -123,21 +128,6 @@ internal sealed class EventPath
 
     /// <summary>The domain, the steps or the parsers have changed, while no message was on its way.</summary>
     public void OnRoutingChanged() => Repeats.Configure(Parts.Domain, _options.Pipeline.Concat(_centralSteps), _sources.Parsers);
-
-    public void AddTo(MemoryBound bound)
-    {
-        if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
-        if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
-        bound.Add("source marks", RepeatFilter.MemoryBytes + ErasedLineFilter.MemoryBytes);
-        bound.Add("sources", SourceWatch.MemoryBytes);
-        bound.Add("origins claimed by agents", AgentClaims.MemoryBytes);
-        bound.Add("watched agents", AgentWatch.MemoryBytes);
-        var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
-        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
-        Tenants.AddTo(bound);
-        if (Tenants.IsShared)
-            bound.Add("open batches of served tenants", 2, ServedBatches.MaxOpenBytes + BatchBuilder.MemoryBytes);
-    }
 
     /// <summary>Begins an event of the edge itself, after all waiting messages, and returns its draft.</summary>
     public EventDraft BeginInternal(EventWord action, string message, in ClockReading now) => BeginInternal(action, message, Read(now));
@@ -236,11 +226,14 @@ internal sealed class EventPath
             Trusted = ReadClock(now),
             ReceivedWallNanoseconds = now.WallNanoseconds,
             Failures = _sources.Failures,
-            Audit = tenant.Audit,
+            Parents = tenant.Parents,
         },
     };
 
-    private void Take(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt)
+    private void Take(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt) =>
+        Records.Take(message, flags, isCut, receipt, isSameReceipt, _inputs[receipt.Input]);
+
+    private void Parse(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt)
     {
         // The year of a line of an old log depends on the line before it.
         if (receipt.Context.Years is not null || _sources.Failures.LeavesOutAny)
@@ -281,7 +274,7 @@ internal sealed class EventPath
             if (parsed is not null) _parsedAhead.Add();
             var adjustsTime = bundle.IsRouted && ParseRequest.DefersTime(receipt);
             var one = parsed is null ? Translate(bundle.BytesOf(message), message.Flags, receipt)
-                : adjustsTime || AuditRecords.Completes(parsed.Dataset) ? Complete(parsed, receipt, adjustsTime)
+                : adjustsTime || ParentPrograms.Completes(parsed.Dataset) ? Complete(parsed, receipt, adjustsTime)
                 : parsed;
             // Batches were closed while the bundle was away, and their times must not go back.
             if (bundle.IsRouted) PassEvent(one, message.IsCut, receipt, _trusted.Nanoseconds, _now);
@@ -318,7 +311,7 @@ internal sealed class EventPath
     private EncodedEvent Complete(EncodedEvent parsed, in Receipt receipt, bool adjustsTime)
     {
         parsed.CopyTo(_draft);
-        receipt.Tenant.Audit.Complete(_draft, receipt.Context.PeerAddress);
+        receipt.Tenant.Parents.Complete(_draft, receipt.Context.PeerAddress);
         ForbiddenFields.Enforce(_draft, receipt.Context);
         if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
         _draft.Time ??= receipt.DefaultTime;

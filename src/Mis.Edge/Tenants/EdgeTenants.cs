@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Get.Audit;
+using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
@@ -14,6 +15,7 @@ internal sealed class EdgeTenants
 {
     // Served tenants divide the memory that the owner has for sources, probes and audit records, into at most so many parts.
     private const int MaxParts = 16;
+    private const long AuditBytes = AuditJoiner.MemoryBytes + ParentPrograms.MemoryBytes;
 
     private readonly EdgeOptions _options;
     private readonly SourceWatch _sources;
@@ -145,10 +147,10 @@ internal sealed class EdgeTenants
     public void AddTo(MemoryBound bound)
     {
         var (pipeline, probes) = (Owner.Pipeline?.MemoryBytes, Owner.Probes?.MemoryBytes);
-        bound.Add("audit records", AuditRecords.MemoryBytes);
+        bound.Add("audit records", AuditBytes);
         if (pipeline is not null) bound.Add("pipeline windows", pipeline.Value);
         if (probes is not null) bound.Add("probe state", probes.Value);
-        var divided = (SourceWatch.MemoryBytes + AuditRecords.MemoryBytes + (probes ?? 0)) / Parts;
+        var divided = (SourceWatch.MemoryBytes + AuditBytes + (probes ?? 0)) / Parts;
         if (IsShared) bound.Add("sources, probes and pipelines of served tenants", _expected, divided + (pipeline ?? 0));
     }
 
@@ -158,7 +160,8 @@ internal sealed class EdgeTenants
         var tenant = _byName[name] = new(name, number)
         {
             Sources = sources,
-            Audit = new(parts),
+            Parts = parts,
+            Parents = new(parts),
             Pipeline = steps.Count == 0 ? null : new(steps, counters) { IsDetailOn = _isDetailOn },
             Probes = _options.Probes.Count == 0 ? null : new(_options.Probes, steps, Self.Id, counters, parts),
         };

@@ -1,4 +1,4 @@
-using Massif.Get.Audit;
+using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Processing.Probes;
 using Massif.Mis.Edge.Sources;
@@ -20,7 +20,10 @@ internal sealed class TenantPath(string name, ushort number)
 
     public required TenantSources Sources { get; init; }
 
-    public required AuditRecords Audit { get; init; }
+    /// <summary>Gets with how many others it shares the memory that the owner has alone.</summary>
+    public required int Parts { get; init; }
+
+    public required ParentPrograms Parents { get; init; }
 
     /// <summary>Gets the probes; null if there are none.</summary>
     public required EdgeProbes? Probes { get; init; }

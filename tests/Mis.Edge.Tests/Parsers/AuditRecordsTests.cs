@@ -1,7 +1,7 @@
 using System.Text;
 using Massif.Events;
-using Massif.Get.Audit;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
@@ -14,7 +14,7 @@ public sealed class AuditRecordsTests
     private const string Call =
         "type=SYSCALL msg=audit(1796119200.123:2): syscall=59 success=yes exit=0 ppid=900 pid=901 auid=1000 uid=33 comm=\"nc\" exe=\"/usr/bin/nc\"";
 
-    private readonly AuditRecords _audit = new();
+    private readonly ParentPrograms _audit = new();
     private readonly EventDraft _draft = new();
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class AuditRecordsTests
     public void Only_the_last_calls_are_remembered()
     {
         Take(Call);
-        for (var id = 10; id < 10 + AuditRecords.CallsMax; id++)
+        for (var id = 10; id < 10 + ParentPrograms.CallsMax; id++)
             Take(Call.Replace(":2)", $":{id})", StringComparison.Ordinal));
         Take("type=CWD msg=audit(1796119200.123:2): cwd=\"/tmp\"");
         Assert.Equal("", Text(EventField.ProcessExecutable));
@@ -71,7 +71,7 @@ public sealed class AuditRecordsTests
     public void The_program_of_a_parent_that_goes_on_working_is_not_forgotten()
     {
         Take(Shell);
-        for (var pid = 1_000; pid < 1_000 + (2 * AuditRecords.ProcessesMax); pid++)
+        for (var pid = 1_000; pid < 1_000 + (2 * ParentPrograms.ProcessesMax); pid++)
         {
             var parent = pid % 5_000 == 0 ? 900 : 1;
             Take($"type=SYSCALL msg=audit(1796119200.123:{pid}): syscall=59 success=yes ppid={parent} pid={pid} exe=\"/usr/bin/id\"");

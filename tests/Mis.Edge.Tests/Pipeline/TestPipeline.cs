@@ -2,8 +2,8 @@ using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Events;
-using Massif.Get.Audit;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.GeoIp;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
@@ -20,7 +20,7 @@ internal sealed class TestPipeline
     private readonly EventPipeline _pipeline;
     private readonly EventDraft _draft = new();
     private readonly BatchBuilder _batch = new();
-    private readonly AuditRecords _audit = new();
+    private readonly ParentPrograms _parents = new();
 
     public TestPipeline(string yaml)
     {
@@ -61,7 +61,7 @@ internal sealed class TestPipeline
             Trusted = new(time, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = time,
             Replay = replay,
-            Audit = _audit,
+            Parents = _parents,
             Known = Known,
         };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(line), context, _draft);

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Events;
-using Massif.Get.Audit;
+using Massif.Get.Processes;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Query;
@@ -107,7 +107,7 @@ public sealed partial class LinuxCommandTests
         {
             Trusted = new(Now, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = Now,
-            Audit = new AuditRecords(),
+            Parents = new ParentPrograms(),
         };
         foreach (var line in lines)
         {

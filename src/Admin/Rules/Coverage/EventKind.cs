@@ -11,9 +11,8 @@ namespace Massif.Admin;
 /// <param name="Action">Its <c>event.action</c>.</param>
 /// <param name="Code">Its <c>event.code</c>.</param>
 /// <param name="Channel">Its Windows channel.</param>
-/// <param name="AuditType">The type of its auditd record.</param>
 internal sealed record EventKind(
-    string Dataset, string? Category = null, string? Action = null, string? Code = null, string? Channel = null, string? AuditType = null)
+    string Dataset, string? Category = null, string? Action = null, string? Code = null, string? Channel = null)
 {
     /// <summary>The dataset that several Windows channels share.</summary>
     public const string SharedDataset = "windows.eventlog";
@@ -34,8 +33,7 @@ internal sealed record EventKind(
     ];
 
     /// <summary>Gets the names of the fields, in the order of the parameters.</summary>
-    public static string[] Fields { get; } =
-        ["event.dataset", "event.category", "event.action", "event.code", "labels.channel", "labels.audit_type"];
+    public static string[] Fields { get; } = ["event.dataset", "event.category", "event.action", "event.code", "labels.channel"];
 
     /// <summary>Gets whether these events report process starts without their command lines.</summary>
     public bool LacksCommandLine { get; init; }
@@ -47,7 +45,7 @@ internal sealed record EventKind(
     public static EventKind Of(Func<string, string?> valueOf)
     {
         var values = Fields.Select(valueOf).ToList();
-        return new(values[0] ?? "", values[1], values[2], values[3], values[4], values[5]);
+        return new(values[0] ?? "", values[1], values[2], values[3], values[4]);
     }
 
     /// <summary>Returns the kind of the event that the built-in parsers make of a line.</summary>
@@ -68,5 +66,5 @@ internal sealed record EventKind(
     public EventKind Source() => new(Dataset, Channel: Dataset == SharedDataset ? Channel : null);
 
     /// <summary>Returns the value of the field with an index in <see cref="Fields"/>.</summary>
-    public string? ValueAt(int field) => new[] { Dataset, Category, Action, Code, Channel, AuditType }[field];
+    public string? ValueAt(int field) => new[] { Dataset, Category, Action, Code, Channel }[field];
 }

@@ -44,7 +44,7 @@ internal sealed class EventSupply
 
         // An example that is written as fields may have only the action.
         bool IsNeeded(LogSetting setting) => setting.IsShownBy(kind)
-            || (kind is { Code: "", AuditType: "" } && setting.Kinds.Any(one => one.Dataset == kind.Dataset && one.Action == kind.Action));
+            || (kind.Code == "" && setting.Kinds.Any(one => one.Dataset == kind.Dataset && one.Action == kind.Action));
     }
 
     private static bool Overlap(BigInteger first, BigInteger second) => !(first & second).IsZero;

@@ -52,9 +52,8 @@ internal static class LogSettings
         Sysmon("file deletion", "FileDeleteDetected", 23, 26),
         Sysmon("process tampering", "ProcessTampering", 25),
         Sysmon("new executables", "FileExecutableDetected", 29),
-        Auditd("auditd execve rules", "Add the audit rule \"-a always,exit -F arch=b64 -S execve,execveat\", and ship audit.log.",
-            "EXECVE"),
-        Auditd("auditd file watches", "Add audit rules such as \"-w /etc -p wa\", and ship audit.log.", "PATH"),
+        Auditd("auditd execve rules", "process", "command"),
+        Auditd("auditd file watches", "file", "file_created", "file_changed", "file_renamed", "file_removed"),
     ];
 
     /// <summary>Gets all of them.</summary>
@@ -106,8 +105,10 @@ internal static class LogSettings
     private static EventKind WindowsKind(string channel, int id) =>
         KindOf($$"""{"EventTime":"2026-12-01 10:00:00","Hostname":"pc","Channel":"{{channel}}","EventID":{{id}}}""");
 
-    private static LogSetting Auditd(string name, string step, string type) =>
-        new(name, step, [KindOf($"type={type} msg=audit(1796119200.000:1): item=0")]);
+    private static LogSetting Auditd(string name, string category, params string[] actions) => new(
+        name,
+        "Load the rules of \"massif sources audit-rules\", and ship audit.log.",
+        [.. actions.Select(action => new EventKind("auditd", category, action, Code: "", Channel: ""))]);
 
     private static LogSetting Source(string name, string step, params string[] datasets)
     {

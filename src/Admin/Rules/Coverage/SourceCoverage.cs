@@ -72,7 +72,7 @@ internal sealed class SourceCoverage
         }
     }
 
-    private static EventKind OtherOfLog(EventKind kind) => kind with { Category = "", Action = "", Code = "", AuditType = "" };
+    private static EventKind OtherOfLog(EventKind kind) => kind with { Category = "", Action = "", Code = "" };
 
     private static Need All(Need[] parts) => Combine(parts, decisive: false);
 

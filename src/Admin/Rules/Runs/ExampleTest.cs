@@ -6,6 +6,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
+using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Query;
 using Massif.Query.Intel;
@@ -71,7 +72,7 @@ internal static class ExampleTest
     {
         var draft = _draft ??= new();
         var batch = _batch ??= new();
-        Translate(line, 0, audit: null, draft);
+        Translate(line, 0, parents: null, draft);
         FieldsOf(line, out _)?.Apply(draft);
         batch.Reset();
         _ = batch.TryAdd(draft);
@@ -96,14 +97,14 @@ internal static class ExampleTest
         });
         run.Schedules.IsPeriodic = false;
         var draft = new EventDraft();
-        var audit = new AuditRecords();
-        foreach (var line in example.Lines)
+        var parents = new ParentPrograms();
+        foreach (var line in Joined(example.Lines))
         {
             if (FieldsOf(line, out var error) is not { } fields) return new(rule.Id, example, [], error);
             var start = run.Now > 0 ? run.Now : Received;
             for (var n = 0; n < line.Repeat; n++)
             {
-                Translate(line, n, audit, draft);
+                Translate(line, n, parents, draft);
                 fields.Apply(draft);
                 draft.TimeObserved = (draft.Time ?? start) + (n * line.EverySeconds * Second);
                 if (draft.Time is not null) draft.Time = draft.TimeObserved;
@@ -123,6 +124,21 @@ internal static class ExampleTest
         return new(rule.Id, example, [.. alarms.Select(alarm => NameOf(alarm, namesFindings)).OfType<string>()], null);
     }
 
+    /// <summary>Returns the lines, with the consecutive records of each audit event as one.</summary>
+    private static IEnumerable<ExampleLine> Joined(IReadOnlyList<ExampleLine> lines)
+    {
+        var records = new AuditJoiner<ExampleLine>();
+        foreach (var line in lines.Append(null))
+        {
+            var isRecord = line is { Repeat: 1 }
+                && records.Take(Encoding.UTF8.GetBytes(line.Text), isCut: false, new(Input: 0), line, now: 0) != JoinResult.Passed;
+            if (!isRecord) records.EndAll(now: 0);
+            while (records.TryRelease(now: 0, out var joined))
+                yield return joined.Receipt with { Text = Encoding.UTF8.GetString(joined.Text) };
+            if (!isRecord && line is not null) yield return line;
+        }
+    }
+
     private static long WaitSecondsOf(RuleDefinition rule) => rule.Process is { } process
         ? (long)process.Goals.Select(goal => goal.Within).Append(process.Grace).Max().TotalSeconds
         : rule.WindowSeconds;
@@ -133,7 +149,7 @@ internal static class ExampleTest
         ? $"{KeyOf(alarm)}: {(finding.IsWithdrawn ? "withdrawn" : finding.Word)} {finding.Goal}".TrimEnd()
         : alarm.Revision == 1 ? KeyOf(alarm) : null;
 
-    private static void Translate(ExampleLine line, int repetition, AuditRecords? audit, EventDraft draft)
+    private static void Translate(ExampleLine line, int repetition, ParentPrograms? parents, EventDraft draft)
     {
         var text = line.Repeat == 1
             ? line.Text
@@ -142,7 +158,7 @@ internal static class ExampleTest
         {
             Trusted = new(Received, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = Received,
-            Audit = audit,
+            Parents = parents,
         };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
     }

@@ -1,4 +1,4 @@
-namespace Massif.Get.Audit;
+namespace Massif.Get.Processes;
 
 /// <summary>The last values by their names. When it is full, the one that was added longest ago goes.</summary>
 /// <param name="most">Most values.</param>
