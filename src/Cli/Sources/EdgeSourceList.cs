@@ -20,6 +20,7 @@ internal static class EdgeSourceList
         if (page is null) return code;
         if (isJson) PrintJson(parse, page);
         else Print(parse, page);
+        foreach (var note in AuditGaps.Of(page.Sources).Notes()) new CommandTerminal(parse).Say(note);
         return ExitCodes.Ok;
     }
 

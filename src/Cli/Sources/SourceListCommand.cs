@@ -22,13 +22,14 @@ internal static class SourceListCommand
         var command = new Command(
             "sources",
             "List the log sources of all edges, or add one. The list comes from the stored events, so --since makes it faster. " +
-            "Generic events are those of no known program, and unparsed ones have only the fields of their header.\n\n" +
+            "Generic events are those of no known program, and unparsed ones have only the fields of their header. " +
+            "It names the Linux hosts that lack audit rules.\n\n" +
             "With --config or --address, it asks one running edge instead. That shows each source's detected type, the confidence " +
             "of the detection, the share of unparsed lines, the event rate, and whether it has been silent for unusually long. " +
             "With --config and read access to the edge's data directory, it also shows samples of the unparsed lines.")
         {
-            SourceAddCommand.Create(), json, sort, edge.File, edge.Address, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
-            new TenantOption(),
+            SourceAddCommand.Create(), AuditRulesCommand.Create(), json, sort, edge.File, edge.Address, OperatorAccess.DomainOption(),
+            OperatorAccess.TimeoutOption(), new TenantOption(),
         };
         command.Validators.Add(result =>
         {
@@ -52,9 +53,10 @@ internal static class SourceListCommand
         var warnings = new SearchWarnings(parse, client);
         var listing = new SourceListing(page => warnings.SearchAsync(page, cancel), page => client.SearchAsync(page, cancel));
         var sources = await listing.ReadAsync(range, order, TimeProvider.System.GetUtcNow());
-        if (json) SourcePrinter.PrintJson(parse, sources);
+        var gaps = await AuditGaps.FindAsync(sources, range, page => client.SearchAsync(page, cancel));
+        if (json) SourcePrinter.PrintJson(parse, sources, gaps);
         else if (sources.Count > 0) SourcePrinter.PrintTable(parse, sources);
-        foreach (var note in listing.Notes.Distinct()) terminal.Say(Output.Printable(note));
+        foreach (var note in listing.Notes.Distinct().Concat(gaps.Notes())) terminal.Say(Output.Printable(note));
         warnings.Print();
         if (warnings.IsIncomplete) return ExitCodes.Failed;
         if (sources.Count > 0) return ExitCodes.Ok;

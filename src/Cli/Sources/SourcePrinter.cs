@@ -11,7 +11,7 @@ internal static class SourcePrinter
     private static readonly string[] Columns =
         ["host", "application", "address", "edge", "datasets", "events", "generic_events", "last_seen", "unparsed", "bytes"];
 
-    public static void PrintJson(ParseResult parse, IEnumerable<ListedSource> sources)
+    public static void PrintJson(ParseResult parse, IEnumerable<ListedSource> sources, AuditGaps gaps)
     {
         var output = PipeOutput.Of(parse);
         foreach (var source in sources)
@@ -19,6 +19,7 @@ internal static class SourcePrinter
             var row = JsonObject.Create(source.Totals.Row)!;
             row["quiet_s"] = (long)source.Quiet.TotalSeconds;
             row["state"] = source.State is { } state ? SourceNotices.NameOf(state).Replace(' ', '_') : null;
+            if (gaps.Of(source.Totals["host"]) is { } missing) row["missing_audit_rules"] = missing;
             output.WriteLine(Output.Json(parse, row.ToJsonString(Output.Relaxed)));
         }
     }

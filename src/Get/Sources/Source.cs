@@ -49,6 +49,12 @@ public sealed class Source
     /// <summary>Gets or sets how many of them the pipeline or a command dropped.</summary>
     public long Dropped { get; set; }
 
+    /// <summary>Gets whether it has reported a new process of a Linux host in this run of the edge.</summary>
+    public bool AuditsCommands { get; private set; }
+
+    /// <summary>Gets whether it has reported a file of such a host, or has shown that the host has Massif's audit rules.</summary>
+    public bool AuditsFiles { get; private set; }
+
     /// <summary>Gets when it spoke last, to about a second; trusted time, nanoseconds since 1970 UTC.</summary>
     public long LastSeen { get; internal set; }
 
@@ -95,6 +101,15 @@ public sealed class Source
     {
         if (_limited == 0 || now - _limitedFrom >= Second) (_limitedFrom, _limited) = (now, 0);
         return ++_limited <= most;
+    }
+
+    /// <summary>Notes what a parsed event shows about the audit rules of its host.</summary>
+    public void NoteAudit(EventWord dataset, in EventView view)
+    {
+        if (dataset.Text == "linux.sysmon") (AuditsCommands, AuditsFiles) = (true, true);
+        if (dataset.Text != "auditd" || (AuditsCommands && AuditsFiles) || !view.Attributes.Find("syscall"u8)) return;
+        AuditsCommands |= view.Action.SequenceEqual(EventActions.Command.Utf8);
+        AuditsFiles |= view.Category == EventCategory.File || view.Text(EventField.RuleName).IndexOf("massif-"u8) >= 0;
     }
 
     /// <summary>Offers a line that no parser understood as a sample. Only the first call allocates.</summary>

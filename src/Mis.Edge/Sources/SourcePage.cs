@@ -16,7 +16,7 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     public const string Path = "/sources";
 
     /// <summary>Most bytes of a source in an answer, when each byte of its name needs an escape.</summary>
-    public const int SourceBytes = (6 * ((2 * SourceKey.TextBytesMax) + SourceKey.ApplicationBytesMax)) + 720;
+    public const int SourceBytes = (6 * ((2 * SourceKey.TextBytesMax) + SourceKey.ApplicationBytesMax)) + 768;
 
     /// <summary>The maximum number of sources with samples in a response.</summary>
     public const int SampledSourcesMax = 1_000;
@@ -118,6 +118,14 @@ public sealed record SourceEntry(
     /// <summary>Gets the share of recent lines that no parser understood; null if the edge runs release 0.1.0.</summary>
     public int? UnparsedPercent { get; init; }
 
+    /// <inheritdoc cref="Source.AuditsCommands" />
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AuditsCommands { get; init; }
+
+    /// <inheritdoc cref="Source.AuditsFiles" />
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AuditsFiles { get; init; }
+
     /// <summary>Gets a few of these lines, oldest first.</summary>
     public IReadOnlyList<string> UnparsedSamples { get; init; } = [];
 
@@ -144,6 +152,8 @@ public sealed record SourceEntry(
         {
             Unparsed = source.Unparsed.Total,
             UnparsedPercent = source.UnparsedPercent,
+            AuditsCommands = source.AuditsCommands,
+            AuditsFiles = source.AuditsFiles,
         };
     }
 }

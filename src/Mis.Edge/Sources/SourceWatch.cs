@@ -136,6 +136,7 @@ public sealed class SourceWatch : IParserHost
             view.Stored(EventField.App));
         var isUnparsed = one.ParserName is null && one.Dataset == Datasets.Generic;
         var source = tenant.List.Add(key, isUnparsed ? null : one.Dataset, now.Nanoseconds, context.Trusted.Nanoseconds);
+        source.NoteAudit(one.Dataset, view);
         if (!isUnparsed) return source;
         _unparsed[input].Add();
         source.OfferSample(view.Raw, now.Nanoseconds);
