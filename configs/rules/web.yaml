@@ -167,16 +167,16 @@ rules:
         alarms: []
 
   - id: web-attack-tool
-    version: 1
+    version: 2
     title: Web vulnerability scanner activity
     description: >-
-      A known scanner such as sqlmap or Nikto received many successful responses. If the scan is not authorized, block the address and
+      A known scanner such as sqlmap or Nikto sent many requests. If the scan is not authorized, block the address and
       review what it found.
     severity: low
     attack: [T1595.002]
     where: >-
-      event.category == web and http.response.status_code == 200 and user_agent.original like ("*sqlmap*", "*nikto*", "*nuclei*", "*gobuster*", "*ffuf*",
-      "*wpscan*", "*dirbuster*", "*feroxbuster*", "*acunetix*", "*nessus*", "*openvas*", "*w3af*", "*arachni*", "*hydra*")
+      event.category == web and user_agent.original like ("*sqlmap*", "*nikto*", "*nuclei*", "*gobuster*", "*ffuf*",
+      "*wpscan*", "*dirbuster*", "*feroxbuster*", "*acunetix*", "*nessus*", "*openvas*", "*w3af*", "*arachni*", "*hydra*", "*wfuzz*", "*nmap scripting*")
     key: [source.ip]
     threshold: 20
     window_seconds: 600
@@ -187,6 +187,33 @@ rules:
             line: '<190>Dec  1 10:00:00 web-1 nginx: 203.0.113.9 - - [01/Dec/2026:10:00:00 +0000] "GET /page{n} HTTP/1.1" 200 4700 "-" "feroxbuster/2.10.1"'
         alarms: [203.0.113.9]
       - lines:
-          - repeat: 90
+          - repeat: 19
             line: '<190>Dec  1 10:00:00 web-1 nginx: 203.0.113.9 - - [01/Dec/2026:10:00:00 +0000] "GET /page{n} HTTP/1.1" 404 153 "-" "feroxbuster/2.10.1"'
+        alarms: []
+
+  - id: web-path-scan
+    version: 1
+    title: Web server scanned for hidden paths
+    description: >-
+      One address asked for many different paths that do not exist or are forbidden. Search its requests for those that succeeded.
+    severity: low
+    attack: [T1595.003]
+    where: >-
+      event.category == web and http.response.status_code in (403, 404)
+      and not url.path like ("*.png", "*.jpg", "*.jpeg", "*.gif", "*.webp", "*.svg", "*.ico", "*.css", "*.woff2", "*.map")
+    key: [source.ip]
+    distinct: url.path
+    threshold: 100
+    window_seconds: 300
+    close_seconds: 86400
+    examples:
+      - lines:
+          - repeat: 100
+            line: '<190>Dec  1 10:00:00 web-1 nginx: 203.0.113.9 - - [01/Dec/2026:10:00:00 +0000] "GET /word{n} HTTP/1.1" 404 153 "-" "Mozilla/5.0"'
+        alarms: [203.0.113.9]
+      - lines: # A client that polls a wrong URL, and a gallery whose pictures have moved.
+          - repeat: 100
+            line: '<190>Dec  1 10:00:00 web-1 nginx: 192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "GET /status HTTP/1.1" 404 153 "-" "Mozilla/5.0"'
+          - repeat: 100
+            line: '<190>Dec  1 10:00:00 web-1 nginx: 192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "GET /photo{n}.jpg HTTP/1.1" 404 153 "-" "Mozilla/5.0"'
         alarms: []
