@@ -26,7 +26,7 @@ internal static class LimitedSockets
     }
 
     /// <summary>Opens a TCP connection to a host. It fails like <see cref="ConnectAsync"/>.</summary>
-    public static async ValueTask<Stream> OpenAsync(string host, int port, AddressLimit limit, CancellationToken cancel)
+    public static async ValueTask<Stream> OpenAsync(string host, int port, AddressLimit? limit, CancellationToken cancel)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

@@ -87,7 +87,8 @@ public sealed partial record HttpSettings(Uri Url)
     internal static string? FileOf(YamlMap map, string key) =>
         map.Value(key, path => path.StartsWith('/') && !path.EndsWith('/') ? path : null, "an absolute file path", required: false);
 
-    private static Uri? UrlOf(string text) =>
+    /// <summary>Returns an HTTP URL without a user name and a query; null for any other text.</summary>
+    internal static Uri? UrlOf(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && (url.Scheme == Uri.UriSchemeHttps || url.Scheme == Uri.UriSchemeHttp)
         && url.Host.Length > 0 && url.UserInfo.Length == 0 && url.Query.Length == 0 && url.Fragment.Length == 0
             ? url

@@ -35,7 +35,7 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     /// <summary>Gets how the connection is encrypted.</summary>
     public MailTls Tls { get; init; } = MailTls.None;
 
-    /// <summary>Gets the address of the sender; null for <c>massif@</c> and the name of the gateway's machine.</summary>
+    /// <summary>Gets the address of the sender; null for the one that <see cref="MailNames"/> chooses.</summary>
     public string? Sender { get; init; }
 
     /// <summary>Gets the user name; null if the server demands none.</summary>
@@ -43,6 +43,9 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
 
     /// <summary>Gets the file with the password of <see cref="UserName"/>.</summary>
     public string? PasswordFile { get; init; }
+
+    /// <summary>Gets where the tokens of <see cref="UserName"/> come from; null without OAuth.</summary>
+    public MailOAuth? OAuth { get; init; }
 
     /// <summary>Gets the file with the authorities that sign the certificate of the server; null for those of the system.</summary>
     public string? CaFile { get; init; }
@@ -60,7 +63,8 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     internal static MailOptions Read(YamlMap map, Func<YamlMap, NotificationSettings> readSettings)
     {
         var addresses = map.Value("address", MailAddresses.Parse, MailAddresses.ListForm) ?? [];
-        var (host, port) = map.Value("server", ServerOf, ServerForm, required: false) ?? new("localhost", null);
+        var oauth = MailOAuth.Read(map);
+        var (host, port) = map.Value("server", ServerOf, ServerForm, required: oauth is not null) ?? new("localhost", null);
         var isHere = IsHere(host);
         var tls = map.Enum<MailTls>("tls", isHere ? MailTls.None : MailTls.Starttls);
         var options = new MailOptions(readSettings(map), addresses)
@@ -72,12 +76,16 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
                 "sender", text => MailAddresses.IsValid(text) ? text : null, "an address such as massif@example.org", false),
             UserName = map.Has("user") ? map.Text("user") : null,
             PasswordFile = HttpSettings.FileOf(map, "password_file"),
+            OAuth = oauth,
             CaFile = HttpSettings.FileOf(map, "ca_file"),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30)),
         };
-        if (options.UserName is null != options.PasswordFile is null) map.Error("user", "must be set together with password_file");
-        if (options.PasswordFile is not null && tls == MailTls.None && !isHere)
-            map.Error("tls", "would send the password without encryption", "starttls, tls");
+        var hasSecret = options.PasswordFile is not null || oauth is not null;
+        if (options.UserName is null == hasSecret)
+            map.Error("user", "must be set together with password_file, client_secret_file or key_file");
+        if (options.PasswordFile is not null && oauth is not null) map.Error("password_file", "cannot be used together with OAuth");
+        if (hasSecret && tls == MailTls.None && !isHere)
+            map.Error("tls", $"would send the {(oauth is null ? "password" : "token")} without encryption", "starttls, tls");
         return options;
     }
 

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using MailKit;
@@ -28,13 +29,18 @@ internal sealed record RefusedRecipient(string Address, SmtpStatusCode Code, str
 /// <summary>Sends mails. Each has a connection of its own, because there are few.</summary>
 internal sealed class MailSender(MailOptions options, TimeProvider time, AddressLimit? limit = null)
 {
+    private const string XOAuth2 = "XOAUTH2";
+
     // RFC 5321 section 4.5.3.2.6: a slow server has usually taken the mail, so an earlier retry would repeat it.
     private static readonly TimeSpan DataTimeout = TimeSpan.FromMinutes(10);
 
-    private readonly string _sender = options.Sender ?? $"massif@{Environment.MachineName}";
+    private readonly string _sender = MailNames.Sender(options, Dns.GetHostName());
+
+    /// <summary>Gets the source of OAuth tokens, which can outlast this sender.</summary>
+    public MailTokens Tokens { get; init; } = new(time, limit);
 
     /// <summary>Gets the domain of the sender's address.</summary>
-    public string Host => _sender[(_sender.IndexOf('@', StringComparison.Ordinal) + 1)..];
+    public string Host => MailNames.DomainOf(_sender);
 
     private string Server => $"{options.Server}:{options.Port}";
 
@@ -58,8 +64,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
         try
         {
             await ConnectAsync(client, end.Token);
-            if (options is { UserName: { } user, PasswordFile: { } file })
-                await client.AuthenticateAsync(user, HttpSecrets.Read(file), end.Token);
+            if (options.UserName is { } user) await SignInAsync(client, user, end.Token);
             await client.SendAsync(new Request(mail, refused) { TransferProgress = upload }, end.Token);
         }
         catch (SmtpCommandException failure) when (failure.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
@@ -123,15 +128,39 @@ internal sealed class MailSender(MailOptions options, TimeProvider time, Address
 
     private async Task ConnectAsync(Client client, CancellationToken cancel)
     {
-        var (host, security) = (options.Server.Trim('[', ']'), SecurityOf(options.Tls));
-        if (limit is null)
+        var host = options.Server.Trim('[', ']');
+        var stream = (NetworkStream)await LimitedSockets.OpenAsync(host, options.Port, limit, cancel); // The client disposes of it.
+        client.LocalDomain = MailNames.Greeting(Dns.GetHostName(), ((IPEndPoint)stream.Socket.LocalEndPoint!).Address);
+        await client.ConnectAsync(stream, host, options.Port, SecurityOf(options.Tls), cancel);
+    }
+
+    private async Task SignInAsync(Client client, string user, CancellationToken cancel)
+    {
+        if (options.OAuth is not { } oauth)
         {
-            await client.ConnectAsync(host, options.Port, security, cancel);
+            if (client.AuthenticationMechanisms is { Count: > 0 } offered && offered.IsSubsetOf([XOAuth2, "OAUTHBEARER"]))
+                throw new DestinationException($"{Server} accepts only OAuth, which needs client_secret_file or key_file.");
+            await client.AuthenticateAsync(user, HttpSecrets.Read(options.PasswordFile!), cancel);
             return;
         }
 
-        var stream = await LimitedSockets.OpenAsync(host, options.Port, limit, cancel); // The client disposes of it.
-        await client.ConnectAsync(stream, host, options.Port, security, cancel);
+        if (!client.AuthenticationMechanisms.Contains(XOAuth2))
+            throw new DestinationException($"{Server} does not offer OAuth ({XOAuth2}) on this connection.");
+        for (var kept = Tokens.Current; ; kept = null)
+        {
+            var token = kept ?? await Tokens.RenewAsync(oauth, user, options.Timeout, cancel);
+            try
+            {
+                await client.AuthenticateAsync(new SaslMechanismOAuth2(user, token), cancel);
+                return;
+            }
+            catch (AuthenticationException failure)
+            {
+                if (kept is not null) continue; // It may have been revoked, or predate a permission.
+                var reply = HttpAnswer.Shown(MailTokens.Hide(failure.Message, token));
+                throw new DestinationException($"{Server} rejected the OAuth token, so the application may not send as {user}: {reply}");
+            }
+        }
     }
 
     private static string? ErrorOf(Exception failure, ServerCheck server) => failure switch

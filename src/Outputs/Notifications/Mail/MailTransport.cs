@@ -7,6 +7,8 @@ namespace Massif.Outputs.Notifications.Mail;
 /// <summary>Sends notifications as mails in plain text.</summary>
 internal sealed partial class MailTransport(MailOptions options, DestinationContext context) : ITransport
 {
+    private readonly MailTokens _tokens = new(context.Time, context.Limit);
+
     /// <inheritdoc />
     public (OutputRecord Record, string Reason)? Remainder { get; private set; }
 
@@ -28,7 +30,7 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
         var recipients = options.Addresses.Except(message.Reached).ToList();
         if (recipients.Count == 0) return null;
 
-        var sender = new MailSender(options with { Addresses = recipients }, context.Time, context.Limit);
+        var sender = new MailSender(options with { Addresses = recipients }, context.Time, context.Limit) { Tokens = _tokens };
         using var mail = sender.Create(message.Subject);
         mail.MessageId = $"{message.Id}@{sender.Host}"; // A repeated mail has the same ID, and many clients show only one of them.
         mail.Importance = message.Severity >= AlarmSeverity.High ? MessageImportance.High : MessageImportance.Normal;
