@@ -6,10 +6,23 @@ namespace Massif.Mis.Edge.Collectors;
 /// <summary>Fetches the records of one service. <see cref="CollectorInput"/> decides when, and reports its health.</summary>
 internal interface ICollector : IDisposable
 {
+    /// <summary>Gets how much of the pause before the next poll the last round has used for other work, after it had caught up.</summary>
+    TimeSpan PauseUsed => TimeSpan.Zero;
+
     /// <summary>Fetches a bounded amount of new records, passes them to the sink, and saves its position there.</summary>
     /// <returns>Whether it has reached the newest record. If not, the next round begins at once.</returns>
     /// <exception cref="CollectorException">The round failed. The next one must continue at the saved position.</exception>
     Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel);
+}
+
+/// <summary>Why an object is not read. It is the label <c>reason</c> of a metric.</summary>
+internal enum SkipReason
+{
+    /// <summary>It is known to hold no records.</summary>
+    NoLog,
+
+    /// <summary>The patterns of the collector leave it out.</summary>
+    Pattern,
 }
 
 /// <summary>Takes the records of a collector, and keeps its position. One call at a time.</summary>
@@ -40,4 +53,10 @@ internal interface ICollectorSink
 
     /// <summary>Reports, as a loss event, that records may be missing. The text says which, and why.</summary>
     void ReportGap(string text);
+
+    /// <summary>Tells the administrator of something that is no failure and no loss.</summary>
+    void Warn(string text);
+
+    /// <summary>Counts an object that is left out on purpose.</summary>
+    void CountSkipped(SkipReason reason);
 }

@@ -41,6 +41,7 @@ public static class MetricHelp
             new("massif_listener_api_errors_total", Edge | Agent, ["listener"], "Failed requests to the Kubernetes API server."),
             new("massif_listener_log_errors_total", Edge | Agent, ["listener"], "Container logs that could not be read."),
             new("massif_collector_records_total", Edge, ["listener"], "Records that a collector has fetched and stored."),
+            new("massif_collector_skipped_objects_total", Edge, ["listener", "reason"], "S3 objects that a collector saw and left out."),
             new("massif_collector_errors_total", Edge, ["listener", "reason"], "Rounds of a collector that failed or were throttled."),
             new("massif_collector_failed_rounds", Edge, ["listener"], "Rounds of a collector that failed since the last successful one."),
             new("massif_collector_behind_seconds", Edge, ["listener"], "Time since a collector last reached the newest record."),

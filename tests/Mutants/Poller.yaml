@@ -38,8 +38,8 @@
 - name: No pass looks back fully
   patches:
     - file: src/Mis.Edge.Collectors/Http/FeedPlanner.cs
-      find: 'checkedUntil, now) - _lookBack'
-      replace: 'checkedUntil, now) - (_lookBack / 2)'
+      find: 'position.CheckedUntil, now) - _lookBack'
+      replace: 'position.CheckedUntil, now) - (_lookBack / 2)'
   test: EntraTests.Every_record_within_the_look_back_arrives_once_whatever_the_edges_clock_says
 
 - name: The position passes records that are held for sorting
@@ -48,3 +48,17 @@
       find: 'if (!_records.AwaitOlder) await SaveAsync(sink, cancel);'
       replace: 'await _positions.SaveAsync(sink, cancel);'
   test: GoogleTests.Records_that_wait_for_older_ones_survive_a_failed_page_and_a_crash
+
+- name: The look-back uses the quota that new records need
+  patches:
+    - file: src/Mis.Edge.Collectors/Http/LookBackBudget.cs
+      find: 'Math.Min(_spare, quota.Remaining / 2)'
+      replace: 'Math.Max(_spare, quota.Remaining / 2)'
+  test: LookBackTests.New_records_are_never_throttled_for_the_look_back_and_late_ones_arrive_once
+
+- name: A look-back repeats the records whose IDs were displaced
+  patches:
+    - file: src/Mis.Edge.Collectors/Http/FeedReader.cs
+      find: 'pass.Since >= complete ||'
+      replace: 'pass.Since >= 0 ||'
+  test: LookBackTests.Ids_that_are_displaced_during_a_look_back_cause_a_gap_and_no_repeats

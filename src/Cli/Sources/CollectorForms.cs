@@ -58,11 +58,12 @@ internal static class CollectorForms
             Microsoft),
         new(
             "entra",
-            "the sign-ins and the audit log of Entra ID",
+            "the sign-ins, risk detections and audit log of Entra ID",
             [
                 RegisterApplication,
                 "Grant it the application permissions AuditLog.Read.All and Directory.Read.All of Microsoft Graph, with admin consent.",
-                "Sign-ins need an Entra ID P1 or P2 license.",
+                "For risk detections, also grant IdentityRiskEvent.Read.All.",
+                "Sign-ins and risk detections need an Entra ID P1 or P2 license.",
             ],
             MicrosoftExample,
             Microsoft),

@@ -16,6 +16,8 @@ internal static class S3Form
             new("bucket", "NAME", "The name of the bucket"),
             new("region", "REGION", "The region of the bucket and the queue") { Unless = "endpoint" },
             new("prefix", "TEXT", "The start of the keys to read") { IsOptional = true },
+            Patterns("include", "Read only the keys that match one of these, such as '*/CloudTrail/*'"),
+            Patterns("exclude", "Leave out the keys that match one of these"),
             new("queue_url", "URL", "The SQS queue that announces new objects. Default: list the bucket") { IsOptional = true },
             new("history_hours", "HOURS", "How far back the first listing reads. Default: 24")
             {
@@ -27,6 +29,9 @@ internal static class S3Form
             Secret("access_key_file", "Instead of the edge's role, an access key ID"),
             Secret("secret_key_file", "The secret access key"),
         ]);
+
+    private static CollectorField Patterns(string key, string description) =>
+        new(key, "PATTERN", description) { Kind = CollectorFieldKind.List, IsOptional = true };
 
     private static CollectorField Secret(string key, string description) =>
         new(key, "FILE", description) { Kind = CollectorFieldKind.Secret, IsOptional = true };

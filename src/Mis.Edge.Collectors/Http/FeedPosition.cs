@@ -12,10 +12,10 @@ internal sealed class FeedPosition
     /// <summary>Gets or sets the end of the last complete pass; behind a cursor, the time of the newest record.</summary>
     public long ReadUntil { get; set; }
 
-    /// <summary>Gets or sets the end of the last pass with the whole look-back; behind a cursor, when there was no more record.</summary>
+    /// <summary>Gets or sets a time a whole look-back before which all was read; behind a cursor, when there was no more record.</summary>
     public long CheckedUntil { get; set; }
 
-    /// <summary>Gets or sets the pass that is under way; null between two.</summary>
+    /// <summary>Gets or sets the pass for new records that is under way; null between two.</summary>
     public FeedPass? Pass { get; set; }
 
     /// <summary>Gets the items of the feed that were passed on.</summary>
@@ -33,7 +33,8 @@ internal sealed class FeedPosition
 /// <param name="Since">The start of the period.</param>
 /// <param name="Until">Its end.</param>
 /// <param name="LooksBackFully">Whether it begins a whole look-back before <see cref="FeedPosition.CheckedUntil"/>.</param>
-internal sealed record FeedPass(string Link, long Since, long Until, bool LooksBackFully);
+/// <param name="Began">When it was planned; 0 if that is unknown.</param>
+internal sealed record FeedPass(string Link, long Since, long Until, bool LooksBackFully, long Began = 0);
 
 /// <summary>Content that is requested again until the service has deleted it.</summary>
 /// <param name="Link">Its URL.</param>

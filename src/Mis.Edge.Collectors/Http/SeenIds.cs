@@ -69,6 +69,9 @@ internal sealed class SeenIds
     public void Add(RecordId id, long time) =>
         _times[id.Key] = Math.Max(_times.GetValueOrDefault(id.Key), (uint)Math.Clamp(time, 0, uint.MaxValue));
 
+    /// <summary>Returns the times of some of the newest records, the newest first.</summary>
+    public long[] NewestTimes(int count) => [.. _times.Values.OrderDescending().Take(count).Select(time => (long)time)];
+
     public void ForgetBefore(long time)
     {
         foreach (var (key, _) in _times.Where(entry => entry.Value < time)) _times.Remove(key);

@@ -28,6 +28,15 @@ internal sealed class ServiceClient : IDisposable
 
     public Secrets Secrets { get; } = new();
 
+    /// <summary>Gets how many requests it has made.</summary>
+    public long Requests { get; private set; }
+
+    /// <summary>Gets the quota that the last successful response has told; null if it has told none.</summary>
+    public (long Remaining, long ResetAt)? Quota { get; private set; }
+
+    /// <summary>Lets the next request fail as throttled if it comes within a time from now.</summary>
+    public void Postpone(TimeSpan wait) => _quotaWait = _lastRequestAt is { } last ? wait + _time.GetElapsedTime(last) : null;
+
     /// <summary>Returns a successful response.</summary>
     /// <exception cref="CollectorException">There is none.</exception>
     public async Task<ServiceResponse> SendAsync(HttpMethod method, string link, CancellationToken cancel)
@@ -43,7 +52,7 @@ internal sealed class ServiceClient : IDisposable
         }
 
         if (!response.IsSuccess) throw response.Failure(Clock.Now, Secrets);
-        _quotaWait = response.QuotaWait(Clock.Now);
+        (_quotaWait, Quota) = (response.QuotaWait(Clock.Now), response.Quota());
         return response;
     }
 
@@ -93,5 +102,6 @@ internal sealed class ServiceClient : IDisposable
         }
 
         _lastRequestAt = _time.GetTimestamp();
+        Requests++;
     }
 }

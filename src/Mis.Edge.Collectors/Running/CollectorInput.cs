@@ -17,7 +17,8 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
 
     public string? Warning => _health.Warning;
 
-    public IReadOnlyList<InputCounter> Counters => [new("massif_collector_records_total", _sink.Stored), .. _health.Counters];
+    public IReadOnlyList<InputCounter> Counters =>
+        [new("massif_collector_records_total", _sink.Stored), .. _sink.Skipped, .. _health.Counters];
 
     public void Open()
     {
@@ -53,7 +54,7 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
             var isCaughtUp = await collector.CollectAsync(_sink, cancel);
             _health.Succeed(isCaughtUp);
             _retries = 0;
-            return isCaughtUp ? options.Every : TimeSpan.Zero;
+            return isCaughtUp && collector.PauseUsed < options.Every ? options.Every - collector.PauseUsed : TimeSpan.Zero;
         }
         catch (CollectorException failure) when (!cancel.IsCancellationRequested)
         {

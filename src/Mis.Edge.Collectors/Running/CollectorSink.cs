@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Inputs;
@@ -11,6 +12,7 @@ namespace Massif.Mis.Edge.Collectors;
 internal sealed partial class CollectorSink(CollectorOptions options, InputContext context) : ICollectorSink
 {
     private readonly PositionFile _file = new(context.StateDirectory, context);
+    private readonly long[] _skipped = new long[Enum.GetValues<SkipReason>().Length];
     private long _pending;
     private long _cut;
     private long _stored;
@@ -21,6 +23,10 @@ internal sealed partial class CollectorSink(CollectorOptions options, InputConte
 
     /// <summary>Gets how many records are durable. Thread-safe.</summary>
     public long Stored => Interlocked.Read(ref _stored);
+
+    /// <summary>Gets how many objects were left out. Thread-safe.</summary>
+    public IEnumerable<InputCounter> Skipped => Enum.GetValues<SkipReason>().Select(reason =>
+        new InputCounter("massif_collector_skipped_objects_total", Interlocked.Read(ref _skipped[(int)reason]), YamlMap.Word(reason)));
 
     public byte[]? ReadPosition() => _file.Read();
 
@@ -48,6 +54,10 @@ internal sealed partial class CollectorSink(CollectorOptions options, InputConte
         LogGap(context.Logger, options.Name, text);
         context.Gaps.Add(new(text, MessageLabel.Of("collector", options.Name)));
     }
+
+    public void Warn(string text) => LogGap(context.Logger, options.Name, CollectorException.Printable(text));
+
+    public void CountSkipped(SkipReason reason) => Interlocked.Increment(ref _skipped[(int)reason]);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "collector {Collector}: {Gap}")]
     private static partial void LogGap(ILogger logger, string collector, string gap);

@@ -69,6 +69,12 @@ public static class CollectorTrial
             return Task.CompletedTask;
         }
 
-        public void ReportGap(string text) => warn(CollectorException.Printable(text));
+        public void ReportGap(string text) => Warn(text);
+
+        public void Warn(string text) => warn(CollectorException.Printable(text));
+
+        public void CountSkipped(SkipReason reason)
+        {
+        }
     }
 }

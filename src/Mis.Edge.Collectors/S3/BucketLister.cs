@@ -32,6 +32,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
     private static readonly TimeSpan AppearanceDelayMax = TimeSpan.FromDays(3);
 
     private readonly FailedObjects _failed = new();
+    private readonly SkippedObjects _skipped = new();
     private readonly Sweep _recentSweep = new(SweepInterval);
     private readonly Sweep _fullSweep = new(FullSweepInterval) { Began = time.GetTimestamp() };
     private ListingPosition _position = null!;
@@ -140,6 +141,7 @@ internal sealed class BucketLister(S3CollectorOptions options, AwsConnection con
         if (pass.Listed.Count == 0)
         {
             var page = await pass.Scan.NextPageAsync(cancel);
+            _skipped.TakeFrom(page, _position.Horizon, sink);
             if (page.TrueForAll(IsKnown)) pass.IdlePages++;
             page.ForEach(pass.Listed.Enqueue);
         }

@@ -7,9 +7,13 @@ namespace Massif.Mis.Edge.Collectors.S3;
 /// <summary>An object in a listing.</summary>
 /// <param name="Name">Its key and version.</param>
 /// <param name="Written">The time that the store gives it.</param>
-internal sealed record ListedObject(ObjectName Name, DateTimeOffset Written);
+internal sealed record ListedObject(ObjectName Name, DateTimeOffset Written)
+{
+    /// <summary>Gets why it is not read; null if it is.</summary>
+    public SkipReason? Skipped { get; init; }
+}
 
-/// <summary>One pass over the keys of a bucket, which jumps over earlier days and over digests.</summary>
+/// <summary>One pass over the keys of a bucket, which jumps over earlier days and over folders without logs.</summary>
 /// <remarks>
 /// A page that leaves the keys of one account and region runs into the oldest keys of the next. So a pass finds new accounts by itself,
 /// and needs about one request for each, however old the bucket is.
@@ -28,7 +32,7 @@ internal sealed class BucketScan(S3CollectorOptions options, AwsConnection conne
 
     public bool HasEnded { get; private set; }
 
-    /// <summary>Returns the next logs in the order of their keys. Some may be of earlier days.</summary>
+    /// <summary>Returns the next objects in the order of their keys. Some may be of earlier days.</summary>
     /// <exception cref="CollectorException">The listing failed. The next call asks for the same keys.</exception>
     public async Task<List<ListedObject>> NextPageAsync(CancellationToken cancel)
     {
@@ -50,15 +54,17 @@ internal sealed class BucketScan(S3CollectorOptions options, AwsConnection conne
         HasEnded = page.IsTruncated == false;
         if (!HasEnded && !TryMoveOn(objects.LastOrDefault()?.Key, token, page.NextContinuationToken))
             throw new CollectorException(CollectorFailure.Response, $"{action} got the same page again");
-        return [.. objects.Where(one => one.Size != 0).Select(Listed).Where(one => one.Name.IsLog)];
+        return objects.ConvertAll(Listed);
     }
-
-    private static ListedObject Listed(S3Object one) =>
-        new(new(one.Key, one.ETag?.Trim('"') ?? ""), one.LastModified!.Value.ToUniversalTime());
 
     // S3 sorts by UTF-8.
     private static bool IsAfter(string key, string? other) =>
         Encoding.UTF8.GetBytes(key).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(other ?? "")) > 0;
+
+    private ListedObject Listed(S3Object one) => new(new(one.Key, one.ETag?.Trim('"') ?? ""), one.LastModified!.Value.ToUniversalTime())
+    {
+        Skipped = one.Size == 0 ? SkipReason.NoLog : KeyFilter.WhySkipped(one.Key, options),
+    };
 
     private bool TryMoveOn(string? lastKey, string? token, string? nextToken)
     {
@@ -68,8 +74,8 @@ internal sealed class BucketScan(S3CollectorOptions options, AwsConnection conne
         _token = nextToken;
         if (lastKey is null) return true;
         _after = lastKey;
-        var target = ObjectName.DigestFolderOf(lastKey) is { } digests
-            ? KeyDates.After(digests)
+        var target = KeyFilter.SkippedFolderOf(lastKey, options) is { } folder
+            ? KeyDates.After(folder)
             : KeyDates.SkipTo(lastKey, _firstDay, options.Prefix.Length);
         if (target is not null && IsAfter(target, lastKey)) (_after, _token) = (target, null);
         return true;

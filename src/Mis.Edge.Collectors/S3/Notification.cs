@@ -11,20 +11,26 @@ internal sealed record Notification(List<ObjectName> Objects, string? Refusal)
 {
     private const string CloudTrailTest = "CloudTrail validation message.";
 
+    /// <summary>Gets the reason for each announced object that is left out.</summary>
+    public List<SkipReason> Skipped { get; init; } = [];
+
     public static Notification Read(string? body, S3CollectorOptions options)
     {
         if (Announced(body ?? "", mayBeWrapped: true) is not { } announced) return new([], "is not a notification of new objects");
-        var objects = new List<ObjectName>();
+        var (objects, skipped) = (new List<ObjectName>(), new List<SkipReason>());
         string? refusal = null;
-        foreach (var (bucket, name) in announced.Where(one => one.Name.IsLog))
+        foreach (var (bucket, name) in announced)
         {
             var keys = ((string?[])[name.Key, name.OtherKey]).OfType<string>().Distinct().Where(IsWanted).ToList();
-            if (bucket != options.Bucket) refusal = $"names the bucket {bucket} instead of {options.Bucket}";
+            var reasons = keys.DefaultIfEmpty(name.Key).Select(key => KeyFilter.WhySkipped(key, options)).ToList();
+            if (reasons.Contains(SkipReason.NoLog)) skipped.Add(SkipReason.NoLog);
+            else if (bucket != options.Bucket) refusal = $"names the bucket {bucket} instead of {options.Bucket}";
             else if (keys.Count == 0) refusal = $"names an object outside the prefix {options.Prefix}";
+            else if (!reasons.Contains(null) || keys.Exists(key => KeyFilter.IsExcluded(key, options))) skipped.Add(SkipReason.Pattern);
             else objects.Add(new(keys[0], name.Tag) { OtherKey = keys.ElementAtOrDefault(1) });
         }
 
-        return new(objects, refusal);
+        return new(objects, refusal) { Skipped = skipped };
 
         bool IsWanted(string key) => key.Length > 0 && key.StartsWith(options.Prefix, StringComparison.Ordinal);
     }

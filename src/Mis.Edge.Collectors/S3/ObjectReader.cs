@@ -10,17 +10,8 @@ namespace Massif.Mis.Edge.Collectors.S3;
 /// <param name="Tag">Its entity tag without quotes; empty if it is unknown.</param>
 internal sealed record ObjectName(string Key, string Tag)
 {
-    private const string DigestFolder = "/CloudTrail-Digest/";
-
     /// <summary>Gets another key that the announcement may have meant; null if there is none.</summary>
     public string? OtherKey { get; init; }
-
-    /// <summary>Gets whether it can have records. CloudTrail's digests and the marks of folders have none.</summary>
-    public bool IsLog => !Key.EndsWith('/') && DigestFolderOf(Key) is null;
-
-    /// <summary>Returns the start of a key up to the end of its folder of digests; null if it is in none.</summary>
-    public static string? DigestFolderOf(string key) =>
-        key.IndexOf(DigestFolder, StringComparison.Ordinal) is >= 0 and var at ? key[..(at + DigestFolder.Length)] : null;
 }
 
 /// <summary>Passes the records of objects to the edge, each with its number in its object as its mark.</summary>

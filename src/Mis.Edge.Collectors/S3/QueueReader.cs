@@ -75,6 +75,7 @@ internal sealed class QueueReader(S3CollectorOptions options, NotificationQueue 
             }
         }
 
+        if (isComplete) notification.Skipped.ForEach(sink.CountSkipped); // Otherwise the message returns.
         return isComplete;
     }
 

@@ -11,9 +11,16 @@ public sealed record S3CollectorOptions(string Name, string Bucket) : CollectorO
     private const long Mebibyte = 1024 * 1024;
     private const int DaysMax = 3650;
     private const int PrefixBytesMax = 1024; // That of a key.
+    private const int PatternsMax = 64;
 
     /// <summary>Gets the start of the keys to read.</summary>
     public string Prefix { get; init; } = "";
+
+    /// <summary>Gets the patterns of which a key must match one; empty if it need not.</summary>
+    public IReadOnlyList<string> Included { get; init; } = [];
+
+    /// <summary>Gets the patterns of the keys to leave out.</summary>
+    public IReadOnlyList<string> Excluded { get; init; } = [];
 
     /// <summary>Gets the region of the bucket and the queue.</summary>
     public string Region { get; init; } = S3Syntax.DefaultRegion;
@@ -57,6 +64,8 @@ public sealed record S3CollectorOptions(string Name, string Bucket) : CollectorO
         var options = usual with
         {
             Prefix = prefix ?? "",
+            Included = ReadPatterns(entry, "include", prefix ?? ""),
+            Excluded = ReadPatterns(entry, "exclude", prefix ?? ""),
             Region = region ?? usual.Region,
             Endpoint = endpoint,
             PathStyle = entry.Flag("path_style", endpoint is not null),
@@ -83,6 +92,24 @@ public sealed record S3CollectorOptions(string Name, string Bucket) : CollectorO
         text.Length > PrefixBytesMax || text.StartsWith('/') || text.Contains('*') || text.Contains("://", StringComparison.Ordinal)
             ? null
             : text;
+
+    private static List<string> ReadPatterns(YamlMap entry, string key, string prefix)
+    {
+        const string Form = "a pattern of whole keys with * and ?, such as */CloudTrail/*";
+        var patterns = new List<string>();
+        foreach (var item in entry.List(key, 0, PatternsMax))
+        {
+            var pattern = (item as YamlScalar)?.Text ?? "";
+            var start = pattern.Split('*', '?')[0];
+            var shared = Math.Min(start.Length, prefix.Length);
+            if (pattern.Length is 0 or > PrefixBytesMax || PrefixOf(start) is null) entry.Error(item, "is not a pattern", Form);
+            else if (pattern.EndsWith('/')) entry.Error(item, "matches no key in that folder without a * at its end", Form);
+            else if (start[..shared] != prefix[..shared]) entry.Error(item, $"matches no key that begins with {prefix}", Form);
+            else patterns.Add(pattern);
+        }
+
+        return patterns;
+    }
 
     private static (string, string, string?)? ReadCredentialFiles(YamlMap entry)
     {

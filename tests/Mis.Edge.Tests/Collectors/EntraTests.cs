@@ -124,6 +124,47 @@ public sealed class EntraTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_risk_that_is_rated_high_days_later_raises_the_alarm()
+    {
+        var detected = _graph.Now;
+        _graph.DetectRisk("a", detected, "low");
+        await _rig.CatchUpAsync();
+        _rig.Pass(TimeSpan.FromDays(2));
+        _graph.DetectRisk("a", detected, "high");
+        await _rig.CatchUpAsync();
+        await _rig.CatchUpAsync();
+        Assert.Equal("low high", _rig.Values("riskLevel"));
+        Assert.Single(ShippedRuleRun.AlarmsOf("entra.yaml", "entra-high-risk", _rig.Messages, _graph.Now));
+    }
+
+    [Fact]
+    public async Task Refused_risk_detections_are_a_warning_until_they_have_worked_or_were_asked_for()
+    {
+        const string Cause = "riskDetections.*IdentityRiskEvent.Read.All.*P2.*not licensed";
+        static MockResponse? Refuse(MockRequest request) =>
+            request.Url.Segments[^1] == "riskDetections" ? new(403, """{"error":{"message":"not licensed"}}""") : null;
+        _graph.Fault = Refuse;
+        _graph.SignIn("in", _graph.Now);
+        _graph.DetectRisk("risk", _graph.Now, "high");
+        var warnings = new List<string>();
+        Assert.NotNull(await CollectorTrial.RunAsync(_rig.Options, warnings.Add, default));
+        Assert.Matches(Cause, Assert.Single(warnings));
+        await _rig.CatchUpAsync();
+        Assert.Equal("in", _rig.Values("id"));
+        Assert.Empty(_rig.Gaps.Texts());
+
+        using var named = new PollerRig(_graph, $"type: entra, {_graph.Keys}, logs: [riskDetections]", _graph.Secret);
+        await named.FailAsync(CollectorFailure.Authorization, Cause);
+
+        _graph.Fault = null;
+        _rig.Pass(TimeSpan.FromMinutes(15));
+        await _rig.CatchUpAsync();
+        Assert.Equal("in risk", _rig.Values("id"));
+        _graph.Fault = Refuse;
+        await _rig.FailAsync(CollectorFailure.Authorization, Cause);
+    }
+
+    [Fact]
     public async Task Empty_pages_are_followed_but_not_forever()
     {
         _graph.SignIn("a", _graph.Now);

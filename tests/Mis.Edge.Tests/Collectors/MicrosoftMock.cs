@@ -50,6 +50,12 @@ internal sealed class MicrosoftMock : PeriodMock
          "initiatedBy":{"user":{"userPrincipalName":"bob@corp.example","ipAddress":"192.0.2.7"}},"result":"success"}
         """);
 
+    /// <summary>Stores a detection that has changed just now.</summary>
+    public void DetectRisk(string id, DateTimeOffset detected, string level) => Store("riskDetections", Now, $$"""
+        {"id":"{{id}}","riskEventType":"leakedCredentials","riskLevel":"{{level}}","riskState":"atRisk","ipAddress":"203.0.113.9",
+         "detectedDateTime":"{{Iso(detected)}}","lastUpdatedDateTime":"{{Iso(Now)}}","userPrincipalName":"alice@corp.example"}
+        """);
+
     protected override MockResponse Respond(MockRequest request)
     {
         var (path, log) = (request.Url.AbsolutePath, request.Query["contentType"] ?? "");
@@ -61,6 +67,8 @@ internal sealed class MicrosoftMock : PeriodMock
             ("GET", $"{Feed}/subscriptions/content") =>
                 Subscriptions.Contains(log) ? ListContent(request, log) : Error(400, NotSubscribedCode),
             ("GET", "/beta/auditLogs/signIns" or "/v1.0/auditLogs/directoryAudits") => ListGraph(request, request.Url.Segments[^1]),
+            ("GET", "/v1.0/identityProtection/riskDetections") when request.Query["$orderby"] is null =>
+                ListGraph(request, "riskDetections"),
             _ when !_blobs.TryGetValue(request.Url.Segments[^1], out _) => Error(404, "AF20050"),
             _ when _blobs[request.Url.Segments[^1]].Created < Now.AddDays(-7) => Error(400, "AF20051"),
             _ => MockResponse.List(_blobs[request.Url.Segments[^1]].Records),
@@ -87,7 +95,7 @@ internal sealed class MicrosoftMock : PeriodMock
 
     private MockResponse ListGraph(MockRequest request, string log)
     {
-        var field = log == "signIns" ? "createdDateTime" : "activityDateTime";
+        var field = log switch { "signIns" => "createdDateTime", "riskDetections" => "lastUpdatedDateTime", _ => "activityDateTime" };
         var pattern = $@"^{field} ge (\S+Z) and {field} le (\S+Z)(?: and signInEventTypes/any\(t: t eq '(\w+)'\))?$";
         var filter = Regex.Match(request.Query["$filter"] ?? "", pattern).Groups;
         if (ParseTime(filter[1].Value) < KeptFrom)

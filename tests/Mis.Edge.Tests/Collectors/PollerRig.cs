@@ -38,6 +38,9 @@ internal sealed class PollerRig : IDisposable
 
     public InputGaps Gaps { get; } = new();
 
+    /// <summary>Gets how much of the pause the last round has used.</summary>
+    public TimeSpan PauseUsed => _poller!.PauseUsed;
+
     public string SecretFile => Path.Combine(_directory.FullName, "secret");
 
     public string PositionFile => Path.Combine(Context.StateDirectory, "position");

@@ -45,6 +45,14 @@ internal sealed record ServiceResponse(Uri Url, HttpStatusCode Status, HttpRespo
     public TimeSpan? QuotaWait(long now) =>
         Array.Find(LimitHeaders, prefix => Header($"{prefix}Remaining") == "0") is { } used ? UntilReset(used, now) : null;
 
+    /// <summary>Returns how many requests are left, and until when; null if the service does not say.</summary>
+    public (long Remaining, long ResetAt)? Quota()
+    {
+        foreach (var prefix in LimitHeaders)
+            if (Number($"{prefix}Remaining") is { } remaining && Number($"{prefix}Reset") is { } reset) return (remaining, reset);
+        return null;
+    }
+
     /// <summary>Returns the failure for a status that is no success.</summary>
     /// <param name="now">The time of the service, in seconds since 1970.</param>
     /// <param name="secrets">Hides what the service echoes.</param>
@@ -71,8 +79,8 @@ internal sealed record ServiceResponse(Uri Url, HttpStatusCode Status, HttpRespo
     private TimeSpan? RetryAfter(long now) =>
         Headers.RetryAfter is { Date: { } date } ? Seconds(date.ToUnixTimeSeconds() - now) : Headers.RetryAfter?.Delta;
 
-    private TimeSpan? UntilReset(string prefix, long now) =>
-        long.TryParse(Header($"{prefix}Reset"), NumberStyles.None, CultureInfo.InvariantCulture, out var reset)
-            ? Seconds(reset - now)
-            : null;
+    private TimeSpan? UntilReset(string prefix, long now) => Number($"{prefix}Reset") is { } reset ? Seconds(reset - now) : null;
+
+    private long? Number(string header) =>
+        long.TryParse(Header(header), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

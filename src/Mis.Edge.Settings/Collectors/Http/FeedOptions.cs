@@ -103,6 +103,12 @@ public sealed record FeedOptions(string Name, string Request)
     /// <summary>Gets how long the service keeps records.</summary>
     public TimeSpan Retention { get; init; } = TimeSpan.FromDays(30);
 
+    /// <summary>Gets the license and permission that it needs beyond those of its collector, for errors; null if there are none.</summary>
+    public string? Needs { get; init; }
+
+    /// <summary>Gets whether the collector does without it if the service has always refused it for lack of <see cref="Needs"/>.</summary>
+    public bool IsOptional { get; init; }
+
     /// <summary>Gets where the records are if the items only name them; null if the items are the records.</summary>
     public FeedContent? Content { get; init; }
 }

@@ -8,6 +8,7 @@ internal static class MicrosoftDefinitions
     private const string SignIns = "signIns";
     private const string DirectoryActivity = "Audit.AzureActiveDirectory";
     private const string Audits = "directoryAudits";
+    private const string Risks = "riskDetections";
 
     // The logs of sign-ins, with their values of signInEventTypes.
     private static readonly Dictionary<string, string> SignInTypes = new()
@@ -33,8 +34,13 @@ internal static class MicrosoftDefinitions
         var url = CollectorOptions.ReadUrl(entry, "url", required: false) ?? new("https://graph.microsoft.com");
         var tenant = PollerOptions.ReadWord(entry, "tenant_id") ?? "";
         var root = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
-        var feeds = PollerOptions.ReadLogs(entry, [SignIns, Audits], [.. SignInTypes.Keys.Except([SignIns])])
-            .Select(log => log == Audits ? GraphFeed(log, $"{root}/v1.0/auditLogs/{Audits}", "activityDateTime") : SignInFeed(root, log));
+        var logs = PollerOptions.ReadLogs(entry, [SignIns, Audits, Risks], [.. SignInTypes.Keys.Except([SignIns])]);
+        var feeds = logs.Select(log => log switch
+        {
+            Audits => GraphFeed(log, $"{root}/v1.0/auditLogs/{Audits}", "activityDateTime"),
+            Risks => RiskFeed(root) with { IsOptional = !entry.Has("logs") },
+            _ => SignInFeed(root, log),
+        });
         return new PollerOptions(name, url, ReadCredentials(entry, url, tenant), [.. feeds]) { App = "entra" }.WithCommonKeys(entry);
     }
 
@@ -80,14 +86,27 @@ internal static class MicrosoftDefinitions
         return feed with { Ids = ["id", "status.errorCode"] }; // The status of a sign-in changes until its last step.
     }
 
-    private static FeedOptions GraphFeed(string log, string address, string time, string condition = "")
+    /// <summary>A detection can be made, or rated anew, days after the sign-in. So it is found by its last change.</summary>
+    private static FeedOptions RiskFeed(string root)
     {
-        var query = $"$filter={time} ge {FeedOptions.Since} and {time} le {FeedOptions.Until}{condition}&$orderby={time} asc&$top=500";
+        const string Changed = "lastUpdatedDateTime";
+        return GraphFeed(Risks, $"{root}/v1.0/identityProtection/{Risks}", Changed, canSort: false) with
+        {
+            Ids = ["id", "riskLevel", "riskState"],
+            Needs = "the application permission IdentityRiskEvent.Read.All and an Entra ID P1 or P2 license",
+        };
+    }
+
+    private static FeedOptions GraphFeed(string log, string address, string time, string condition = "", bool canSort = true)
+    {
+        var order = canSort ? $"&$orderby={time} asc" : "";
+        var query = $"$filter={time} ge {FeedOptions.Since} and {time} le {FeedOptions.Until}{condition}{order}&$top=500";
         return new(log, $"{address}?{query.Replace(" ", "%20", StringComparison.Ordinal)}")
         {
             Records = "value",
             Ids = ["id"],
             Time = time,
+            SortBy = canSort ? "" : time,
             Next = new(NextPageKind.Url, "@odata.nextLink"),
             LookBack = TimeSpan.FromHours(2),
             Retention = TimeSpan.FromDays(30),

@@ -31,6 +31,8 @@ public abstract class S3Rig : IAsyncLifetime, ICollectorSink
 
     protected List<string> Gaps { get; } = [];
 
+    private protected List<SkipReason> Skipped { get; } = [];
+
     /// <summary>Gets or sets the wait until records are durable.</summary>
     protected Func<Task> Sync { get; set; } = () => Task.CompletedTask;
 
@@ -76,6 +78,10 @@ public abstract class S3Rig : IAsyncLifetime, ICollectorSink
     }
 
     public void ReportGap(string text) => Gaps.Add(text);
+
+    public void Warn(string text) => Gaps.Add(text);
+
+    void ICollectorSink.CountSkipped(SkipReason reason) => Skipped.Add(reason);
 
     protected void Restart()
     {

@@ -32,6 +32,17 @@ public sealed class S3SettingsTests
         Assert.Equal(key, Assert.Single(errors).Key);
     }
 
+    [Theory]
+    [InlineData("include: ['']", "is not a pattern")]
+    [InlineData("exclude: ['s3://logs/*']", "is not a pattern")]
+    [InlineData("exclude: ['*/vpcflowlogs/']", "without a * at its end")]
+    [InlineData("prefix: AWSLogs/, include: ['CloudTrail/*']", "begins with AWSLogs/")]
+    public void A_pattern_that_can_match_nothing_is_refused(string settings, string cause)
+    {
+        Read($"{Bucket}, {settings}", out var errors);
+        Assert.Contains(cause, Assert.Single(errors).ToString(), StringComparison.Ordinal);
+    }
+
     private static S3CollectorOptions Read(string settings, out IReadOnlyList<ConfigError> found)
     {
         var errors = new ConfigErrors();
