@@ -47,6 +47,38 @@ public sealed class SourceListTests : OperatorCommands
         Assert.Contains("omit --since", note, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Hosts_that_lack_audit_rules_are_named()
+    {
+        var (now, batch) = (DateTimeOffset.UtcNow, new BatchBuilder());
+        void Log(string host, string dataset, string action, double hoursAgo = 0, string? key = null) =>
+            Add(batch, now.AddHours(-hoursAgo), action, draft =>
+            {
+                (draft.Dataset, draft.Action) = (EventWord.Of(dataset), EventWord.Of(action));
+                draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(host));
+                if (key is null) return;
+                draft.AddAttribute("syscall"u8, "59"u8);
+                draft.SetText(EventField.RuleName, Encoding.UTF8.GetBytes(key));
+            });
+        Log("removed", "auditd", "command", hoursAgo: 7, key: "massif-command");
+        Log("removed", "auditd", "login");
+        Log("none", "sudo", "command");
+        Log("own", "auditd", "command", key: "exec");
+        Log("shipped", "auditd", "command", key: "massif-command");
+        Log("shipped", "sshd", "login");
+        Log("switch", "cisco.ios", "login");
+        Deliver(1, batch.Build());
+        await ArchiveAsync(last: 1);
+        foreach (var replica in Replicas) replica.Order = new(Configs[0].Domain);
+
+        var (_, output, notes) = await RunAsync("sources", "--json");
+        var gaps = output.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line))
+            .Select(row => row.TryGetProperty("missing_audit_rules", out var gap) ? $"{row.GetProperty("host")} {gap}" : null);
+        Assert.Equal(["none commands", "own files", "removed commands"], gaps.OfType<string>());
+        Assert.Contains("Missing audit rules on none, removed: no commands", notes, StringComparison.Ordinal);
+        Assert.Contains("-k massif-command", (await InProcess.RunAsync(["sources", "audit-rules"])).Output, StringComparison.Ordinal);
+    }
+
     private static void ParseJson(EventDraft draft, ReadOnlySpan<byte> file, EventTransport transport)
     {
         (draft.ParserName, draft.Transport) = (EventWord.Of("json"), transport);

@@ -33,7 +33,7 @@ public sealed class AgentChangeTests
         var sent = Compare(
             "{anonymise: {fields: [process.command_line], how: mask}}",
             new() { MayHaveHeader = true },
-            "type=EXECVE msg=audit(1700000000.000:7): argc=2 a0=\"cat\" a1=\"secret\"");
+            "type=SYSCALL msg=audit(1700000000.000:7): syscall=59 type=EXECVE msg=audit(1700000000.000:7): argc=2 a0=cat a1=\"secret\"");
         Assert.EndsWith("(withheld)", Assert.Single(sent), StringComparison.Ordinal);
         Assert.DoesNotContain("secret", sent[0], StringComparison.Ordinal);
     }

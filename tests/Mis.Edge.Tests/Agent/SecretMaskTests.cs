@@ -31,6 +31,9 @@ public sealed class SecretMaskTests
             both.TakeAtEdge(input);
         }
 
+        both.Pass(2_000); // The title waits for the rest of its event, first at the agent and then at the edge.
+        both.Deliver();
+        both.Pass(2_000);
         var events = both.Deliver().Where(one => one.TryGetProperty("labels.cmdline", out _)).ToList();
         var masked = $"massif join {prefix}{new string('*', secret.Length)} --install";
         Assert.Equal([masked, masked, masked, masked], events.Select(

@@ -79,10 +79,10 @@ public sealed partial class LinuxCommandTests
         [
             [$"{Header} sudo: alice : TTY=pts/0 ; PWD=/home/alice ; USER=root ; COMMAND={bySudo}"],
             [$"{Header} CRON[900]: (root) CMD ({command})"],
-            [$"node=web-1 type=SYSCALL {Audit} {call}", $"node=web-1 type=EXECVE {Audit} {execve}"],
+            [$"node=web-1 type=SYSCALL {Audit} {call}\nnode=web-1 type=EXECVE {Audit} {execve}"],
             [$"node=web-1 type=PROCTITLE {Audit} proctitle={Encode(string.Join('\0', arguments))}"],
             [$"node=web-1 type=USER_CMD {Audit} pid=900 uid=1000 msg='cwd=\"/\" cmd={Encode(line)} terminal=pts/0 res=success'"],
-            [$"{Header} audit[901]: SYSCALL {call}", $"{Header} audit: EXECVE {execve}"],
+            [$"{Header} audit[901]: SYSCALL {call}\nEXECVE {execve}"],
             [
                 $"{Header} sysmon: <Event><System><EventID>1</EventID><Channel>Linux-Sysmon/Operational</Channel>"
                 + $"<Computer>web-1</Computer></System><EventData><Data Name=\"Image\">{program}</Data>"
