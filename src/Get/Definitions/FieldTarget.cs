@@ -32,8 +32,8 @@ public abstract class FieldTarget
 
     /// <summary>
     /// Reads a target: <c>_</c> (nowhere), the name of a field, <c>labels.NAME</c>, <c>@timestamp FORM</c>, <c>table NAME</c>,
-    /// <c>client</c>, <c>url</c>, <c>uri</c>, <c>request</c>, <c>forwarded_for</c>, <c>command</c> or <c>techniques</c>. <c>unless TEXT</c>
-    /// can follow any of them, and <c>fallback</c> a timestamp. Null if there is an error.
+    /// <c>client</c>, <c>url</c>, <c>uri</c>, <c>request</c>, <c>forwarded_for</c>, <c>command</c>, <c>techniques</c> or
+    /// <c>descriptor</c>. <c>unless TEXT</c> can follow any of them, and <c>fallback</c> a timestamp. Null if there is an error.
     /// </summary>
     public static FieldTarget? Parse(string text, IReadOnlyDictionary<string, ValueTable> tables, out string? error)
     {
@@ -52,6 +52,7 @@ public abstract class FieldTarget
         if (text == "forwarded_for") return new ForwardedForTarget();
         if (text == "command") return new CommandTarget();
         if (text == "techniques") return new TechniquesTarget();
+        if (text == "descriptor") return new DescriptorTarget();
         if (text.StartsWith("table ", StringComparison.Ordinal))
         {
             if (tables.TryGetValue(text["table ".Length..].Trim(), out var table)) return new TableTarget(table);
@@ -190,12 +191,43 @@ internal sealed class ClientTarget : FieldTarget
         if (port > 0) draft.SetNumber(EventField.SourcePort, port);
     }
 
+    internal static bool TryReadWithPort(ReadOnlySpan<byte> value, out IpAddress address, out ushort port)
+    {
+        (address, port) = (default, 0);
+        return value.LastIndexOf((byte)':') is > 0 and var colon && IpAddress.TryParse(value[..colon].Trim("[]"u8), out address)
+            && ushort.TryParse(value[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out port);
+    }
+
     private static bool TryRead(ReadOnlySpan<byte> value, out IpAddress address, out ushort port)
     {
         port = 0;
-        return IpAddress.TryParse(value.Trim("[]"u8), out address)
-            || (value.LastIndexOf((byte)':') is > 0 and var colon && IpAddress.TryParse(value[..colon].Trim("[]"u8), out address)
-                && ushort.TryParse(value[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out port));
+        return IpAddress.TryParse(value.Trim("[]"u8), out address) || TryReadWithPort(value, out address, out port);
+    }
+}
+
+/// <summary>The name of a file descriptor: a path, <c>CLIENT:PORT-&gt;SERVER:PORT</c>, or the address on which a server listens.</summary>
+internal sealed class DescriptorTarget : FieldTarget
+{
+    public override IEnumerable<string> Fields => ["file.path", "source.ip", "source.port", "destination.ip", "destination.port"];
+
+    public override void Set(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
+    {
+        var arrow = value.StartsWith("/"u8) ? -1 : value.IndexOf("->"u8);
+        if (arrow >= 0) TrySet(value[..arrow], EventField.SourceAddress, EventField.SourcePort, draft);
+        var isServer = TrySet(arrow < 0 ? value : value[(arrow + 2)..], EventField.DestinationAddress, EventField.DestinationPort, draft);
+        if (isServer) return;
+
+        // A Unix socket has two kernel addresses, and then its path if it has one.
+        var path = arrow < 0 ? value : value.IndexOf((byte)' ') is >= 0 and var space ? value[(space + 1)..] : [];
+        if (!path.IsEmpty) draft.SetText(EventField.FilePath, path);
+    }
+
+    private static bool TrySet(ReadOnlySpan<byte> value, EventField addressField, EventField portField, EventDraft draft)
+    {
+        if (value.Length > CheckedBytesMax || !ClientTarget.TryReadWithPort(value, out var address, out var port)) return false;
+        draft.SetAddress(addressField, address);
+        draft.SetNumber(portField, port);
+        return true;
     }
 }
 

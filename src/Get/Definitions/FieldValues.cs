@@ -126,7 +126,10 @@ public sealed class FieldValues
 /// <summary>Says what certain values of a message mean, for example that <c>deny</c> is an outcome.</summary>
 public sealed class ValueTable
 {
+    private const string StartsWith = "starts_with ";
+
     private readonly ByteMap<FieldValues> _values = new();
+    private readonly List<(byte[] Start, FieldValues Meaning)> _starts = [];
     private readonly List<FieldValues> _meanings = [];
     private readonly List<(decimal Minimum, FieldValues Meaning)> _ranges = []; // The highest first.
 
@@ -136,21 +139,31 @@ public sealed class ValueTable
     /// <summary>Gets the names of the fields that it can set.</summary>
     public IEnumerable<string> Fields => _meanings.SelectMany(meaning => meaning.Fields).Concat(Others?.Fields ?? []).Distinct();
 
-    /// <summary>Adds a value, or <c>&gt;= 7</c> for the numbers up to the next such entry. Upper and lower case differ.</summary>
+    /// <summary>
+    /// Adds a value, <c>starts_with TEXT</c>, or <c>&gt;= 7</c> for the numbers up to the next such entry. Upper and lower case differ.
+    /// </summary>
     public void Add(string value, FieldValues meaning)
     {
         var text = Encoding.UTF8.GetBytes(value);
         _values.Add(text, meaning);
         _meanings.Add(meaning);
+        if (value.StartsWith(StartsWith, StringComparison.Ordinal)) _starts.Add((text[StartsWith.Length..], meaning));
         if (!text.AsSpan().StartsWith(">= "u8) || !TryReadNumber(text.AsSpan(">= ".Length), out var minimum)) return;
         _ranges.Insert(_ranges.Count(range => range.Minimum > minimum), (minimum, meaning));
     }
 
     /// <summary>Returns what a value means; null if nothing is known about it.</summary>
-    public FieldValues? Find(ReadOnlySpan<byte> value) => _values.Find(value) ?? FindRange(value) ?? Others;
+    public FieldValues? Find(ReadOnlySpan<byte> value) => _values.Find(value) ?? FindStart(value) ?? FindRange(value) ?? Others;
 
     private static bool TryReadNumber(ReadOnlySpan<byte> text, out decimal number) =>
         Utf8Parser.TryParse(text, out number, out var length) && length == text.Length;
+
+    private FieldValues? FindStart(ReadOnlySpan<byte> value)
+    {
+        foreach (var (start, meaning) in _starts)
+            if (value.StartsWith(start)) return meaning;
+        return null;
+    }
 
     private FieldValues? FindRange(ReadOnlySpan<byte> value)
     {

@@ -5,10 +5,13 @@ namespace Massif.Get.Definitions;
 
 /// <summary>
 /// Selects values in a JSON object: <c>actor.id</c>, <c>target[].id</c>, <c>sourceIPs[last]</c>, <c>Parameters[Name=Identity].Value</c> or
-/// <c>requestParameters{}</c>. A path searches all items of the arrays on its way.
+/// <c>requestParameters{}</c>. A path searches all items of the arrays on its way. It can begin with a condition on the record,
+/// <c>[type=login].reason</c>, and continue in a string that contains JSON, <c>Data &gt; user</c>.
 /// </summary>
 internal sealed class JsonPath
 {
+    private const string Into = " > ";
+
     private readonly List<Step> _steps = [];
     private bool _isWhole;
 
@@ -22,20 +25,37 @@ internal sealed class JsonPath
     /// <summary>Gets whether the path asks for every value instead of the first.</summary>
     public bool IsEach { get; private set; }
 
+    /// <summary>Gets the rest of the path, for the result of <see cref="Wrap"/>; null if it ends here.</summary>
+    public JsonPath? Inner { get; private set; }
+
+    /// <summary>Makes an object of the JSON in a string, which can be an array.</summary>
+    public static byte[] Wrap(ReadOnlySpan<byte> json) => [.. "{\"_\":"u8, .. json, (byte)'}'];
+
     /// <summary>Parses a path. Returns null if it is malformed.</summary>
     public static JsonPath? Parse(string text)
     {
+        if (text.Split(Into) is [var before, var after])
+        {
+            if (after.Length == 0 || Parse(before) is not { IsEach: false } outer) return null;
+            outer.Inner = Parse(after[0] == '[' ? "_" + after : "_." + after);
+            outer.IsEach = outer.Inner?.IsEach == true;
+            return outer.Inner is null ? null : outer;
+        }
+
+        if (text.Contains(Into, StringComparison.Ordinal)) return null;
         var path = new JsonPath { _isWhole = text.EndsWith("{}", StringComparison.Ordinal) };
         if (path._isWhole) text = text[..^2];
         while (true)
         {
             var open = text.IndexOf('[', StringComparison.Ordinal);
             var name = open < 0 ? text : text[..open];
-            if (name.Length == 0 || name.AsSpan().ContainsAny("]{}|")) return null;
-            path._steps.Add(new(StepKind.Member, Encoding.UTF8.GetBytes(name), []));
+            var isOnRecord = open == 0 && path._steps.Count == 0;
+            if ((name.Length == 0 && !isOnRecord) || name.AsSpan().ContainsAny("]{}|")) return null;
+            if (!isOnRecord) path._steps.Add(new(StepKind.Member, Encoding.UTF8.GetBytes(name), []));
             if (open < 0) return path;
             var close = text.IndexOf(']', open);
             if (close < 0 || !path.TryAddFilter(text[(open + 1)..close])) return null;
+            if (isOnRecord && (path._steps is not [{ Kind: StepKind.Where }] || close == text.Length - 1)) return null;
             if (close == text.Length - 1) return path;
             if (text[close + 1] != '.') return null;
             text = text[(close + 2)..];

@@ -29,13 +29,27 @@ internal sealed class JsonPathForm : PairForm
         Span<int> found = stackalloc int[PairTargets.ListValuesMax];
         foreach (var (paths, entry) in targets.Paths)
         {
-            var count = 0;
-            for (var i = 0; i < paths.Length && count == 0; i++) count = paths[i].Find(tree, paths[i].IsEach ? found : found[..1]);
-            for (var i = 0; i < count; i++) taker.Set(entry, tree.TextOf(found[i]), isFurther: i > 0);
+            foreach (var path in paths)
+                if (TrySet(path, tree, entry, found, taker)) break;
         }
 
         if (!targets.KeepsOthers) return;
         taker.TakeOnlyOthers();
         _others.Read(text, ref taker); // Last, so that they cannot use up the space for labels.
+    }
+
+    private bool TrySet(JsonPath path, scoped in JsonTree tree, PairTargets.Entry entry, scoped Span<int> found, in PairTaker taker)
+    {
+        var count = path.Find(tree, path is { IsEach: true, Inner: null } ? found : found[..1]);
+        if (count > 0 && path.Inner is { } inner)
+        {
+            var json = JsonPath.Wrap(tree.TextOf(found[0]));
+            if (!IsValid(json, out _)) return false;
+            using var nested = new JsonTree(json);
+            return TrySet(inner, nested, entry, found, taker);
+        }
+
+        for (var i = 0; i < count; i++) taker.Set(entry, tree.TextOf(found[i]), isFurther: i > 0);
+        return count > 0;
     }
 }

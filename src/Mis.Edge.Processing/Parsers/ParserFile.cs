@@ -51,6 +51,8 @@ public static class ParserFile
 
     private static readonly string[] KeysOfMessage = ["fields", "has", "if", "keep_others", "lacks", "min_bytes", "pairs", "set", "text"];
 
+    private static readonly Dictionary<string, ValueTable> SharedTables = ReadSharedTables();
+
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     /// <param name="file">The name of the text in messages.</param>
     /// <param name="text">The text.</param>
@@ -88,7 +90,7 @@ public static class ParserFile
         var contains = root.HasList("contains") ? Texts(root, "contains", 1, FormsMax)
             : root.Text("contains", "") is { Length: > 0 } mark ? [mark]
             : [];
-        var (isUtc, tables) = (root.Flag("utc", false), TablesOf(root));
+        var (isUtc, tables) = (root.Flag("utc", false), TablesOf(root, SharedTables));
         var values = ValuesOf(root, "set");
         var prefixes = Texts(root, "prefixes", 0, PrefixesMax)
             .SelectMany(one => PatternsOf(root, "prefixes", one + "<pairs>", tables)).ToList();
@@ -136,9 +138,18 @@ public static class ParserFile
         return new(root.File, new(none, Version: 1) { Name = name }, []) { Dataset = Datasets.Generic, Fields = [], IsWithdrawal = true };
     }
 
-    private static Dictionary<string, ValueTable> TablesOf(YamlMap root)
+    private static Dictionary<string, ValueTable> ReadSharedTables()
     {
-        var tables = new Dictionary<string, ValueTable>(StringComparer.Ordinal);
+        const string Name = "parser-tables.yaml";
+        using var reader = new StreamReader(typeof(ParserFile).Assembly.GetManifestResourceStream(Name)!);
+        var errors = new ConfigErrors();
+        var tables = YamlDocument.Parse(Name, reader.ReadToEnd(), errors) is { } root ? TablesOf(root, []) : [];
+        return errors.None ? tables : throw new InvalidDataException($"A built-in table is invalid: {errors.Items[0]}");
+    }
+
+    private static Dictionary<string, ValueTable> TablesOf(YamlMap root, Dictionary<string, ValueTable> shared)
+    {
+        var tables = new Dictionary<string, ValueTable>(shared, StringComparer.Ordinal);
         if (root.Map("tables", required: false) is not { } section) return tables;
         foreach (var name in section.Entries.Keys)
         {
@@ -151,7 +162,7 @@ public static class ParserFile
                 else table.Add(value, meaning);
             }
 
-            tables.Add(name, table);
+            tables[name] = table;
         }
 
         return tables;
@@ -163,8 +174,8 @@ public static class ParserFile
         if (map.Map(key, required: false) is not { } section) return values;
         foreach (var (name, node) in section.Entries)
         {
-            var removesHost = name == "host.name" && node is YamlScalar { Text: "" };
-            if (values.Add(name, removesHost ? "" : section.Text(name)) is { } error) section.Error(name, error);
+            var removes = name is "host.name" or "user.name" && node is YamlScalar { Text: "" };
+            if (values.Add(name, removes ? "" : section.Text(name)) is { } error) section.Error(name, error);
         }
 
         return values;

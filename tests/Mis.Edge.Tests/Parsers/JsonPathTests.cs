@@ -27,6 +27,12 @@ public sealed class JsonPathTests
     [InlineData("b | a", """{"a":1,"b":""}""", "1")]
     [InlineData("a{}", """{"a": { "b" : [1, "\u003c \" \\" ], "c": 2 }, "d": 3}""", """{"b":[1,"< " \"],"c":2}""")]
     [InlineData("a{}", """{"a":{"b":"1","c":"\u00""", "{\"b\":\"1\"")]
+    [InlineData("[t=x].a", """{"a":1,"t":"x"}""", "1")]
+    [InlineData("[t=x].a", """{"a":1,"t":"y","b":{"t":"x","a":2}}""", "")]
+    [InlineData("a > b", """{"a":"{\"b\":\"1\"}","b":2}""", "1")]
+    [InlineData("a > b[]", """{"a":"[{\"b\":[1,2]},{\"b\":3}]"}""", "1 2 3")]
+    [InlineData("a > [n=x].v", """{"a":"[{\"v\":1},{\"n\":\"x\",\"v\":2}]"}""", "2")]
+    [InlineData("a > b | c", """{"a":"]}{\"b\":1}","c":2}""", "2")]
     public void A_path_selects_its_values(string path, string json, string values)
     {
         var parser = Assert.IsType<DefinedParser>(Parse(path, new())?.Parser.Parser);
@@ -48,6 +54,10 @@ public sealed class JsonPathTests
     [InlineData("a[].")]
     [InlineData("a{}.b")]
     [InlineData("a|b")]
+    [InlineData("[t=x]")]
+    [InlineData("[last].a")]
+    [InlineData("a > b > c")]
+    [InlineData("a[] > b")]
     public void A_malformed_path_is_an_error(string path)
     {
         var errors = new ConfigErrors();
