@@ -1,6 +1,6 @@
 # AWS CloudTrail, one record per message. Values without a target keep their CloudTrail names as labels.
 parser: aws.cloudtrail
-version: 2
+version: 3
 dataset: aws.cloudtrail
 device: true
 programs: [cloudtrail, aws, aws-cloudtrail]
@@ -30,6 +30,10 @@ tables:
     Failure: {event.outcome: failure}
   credential: # A rejected credential ends the sign-in, and no UserAuthentication record follows.
     Failure: {event.action: login, event.outcome: failure}
+  console_error: # Only these two are guesses.
+    Failed authentication: {}
+    No username found in supplied account: {}
+    '*': {tags: same_attempt}
   error:
     Success: {event.outcome: success}
     success: {event.outcome: success}
@@ -49,7 +53,7 @@ messages:
       eventTime: '@timestamp iso'
       eventName: event.code, table name
       eventSource: service.name
-      userIdentity.userName | userIdentity.sessionContext.sessionIssuer.userName | additionalEventData.UserName | userIdentity.invokedBy: user.name
+      userIdentity.userName | userIdentity.sessionContext.sessionIssuer.userName | additionalEventData.UserName: user.name unless HIDDEN_DUE_TO_SECURITY_REASONS
       userIdentity.type: labels.userIdentity.type, table identity
       userIdentity.invokedBy: labels.userIdentity.invokedBy, table invoker
       userIdentity.arn | userIdentity.principalId: user.id
@@ -60,6 +64,7 @@ messages:
       serviceEventDetails.CredentialVerification: table credential
       errorCode | errorMessage: table error
       errorMessage | errorCode: event.reason
+      '[eventName=ConsoleLogin].errorMessage': table console_error
       requestParameters.userName | requestParameters.roleName: destination.user.name
       requestParameters.policyArn: labels.role
       requestParameters{}: labels.requestParameters
@@ -81,5 +86,9 @@ examples:
     fields: {event.action: login, event.outcome: failure, user.name: carol}
   - line: '{"userIdentity":{"type":"AWSService","invokedBy":"config.amazonaws.com"},"eventTime":"2026-12-01T10:00:04Z","eventSource":"s3.amazonaws.com","eventName":"GetBucketAcl","sourceIPAddress":"AWS Internal","requestParameters":{"bucketName": "logs"}}'
     fields:
-      {event.category: api, event.action: api_call, event.outcome: success, user.name: config.amazonaws.com, source.ip: '',
+      {event.category: api, event.action: api_call, event.outcome: success, user.name: '', source.ip: '',
        labels.automatic: 'true', labels.sourceIPAddress: AWS Internal, labels.requestParameters: '{"bucketName":"logs"}'}
+  - line: '{"userIdentity":{"type":"IAMUser","userName":"HIDDEN_DUE_TO_SECURITY_REASONS"},"eventSource":"signin.amazonaws.com","eventName":"ConsoleLogin","errorMessage":"No username found in supplied account"}'
+    fields: {event.outcome: failure, user.name: '', tags: ''}
+  - line: '{"userIdentity":{"type":"IAMUser","userName":"bob"},"eventSource":"signin.amazonaws.com","eventName":"ConsoleLogin","errorMessage":"Access denied by a policy"}'
+    fields: {event.outcome: failure, tags: same_attempt}

@@ -1,6 +1,6 @@
 # The Azure activity log, as a diagnostic setting exports it and as the REST API and "az monitor activity-log list" return it.
 parser: azure.activity
-version: 2
+version: 3
 dataset: azure.activity
 device: true
 programs: [azure]
@@ -31,6 +31,37 @@ tables:
     MICROSOFT.AUTHORIZATION/ELEVATEACCESS/ACTION: {event.category: iam, event.action: role_granted, labels.role: User Access Administrator}
     Microsoft.Authorization/elevateAccess/action: {event.category: iam, event.action: role_granted, labels.role: User Access Administrator}
 messages:
+  # Alerts of Defender for Cloud
+  - pairs: json_paths
+    if: {category: [Security]}
+    has: [operationName, resourceId, properties.severity | properties.eventProperties.severity]
+    set: {labels.category: Security}
+    fields:
+      time: '@timestamp auto'
+      operationName: event.code
+      resultType: labels.result
+      properties.eventName | properties.alertDisplayName | operationName: rule.name
+      resultDescription: event.reason
+      properties.severity | properties.eventProperties.severity: table vendor_alert
+      properties.compromisedEntity | properties.eventProperties.compromisedEntity: host.name
+      properties.userName | properties.eventProperties.userName: user.name
+      tenantId: labels.account
+      resourceId: labels.resourceId
+  - pairs: json_paths
+    if: {category.value: [Security]}
+    has: [operationName.value, eventTimestamp, properties.severity]
+    set: {labels.category: Security}
+    fields:
+      eventTimestamp: '@timestamp iso'
+      operationName.value: event.code
+      status.value: labels.result
+      eventName.value | operationName.value: rule.name
+      description: event.reason
+      properties.severity: table vendor_alert
+      properties.compromisedEntity: host.name
+      properties.userName: user.name
+      tenantId: labels.account
+      resourceId: labels.resourceId
   - pairs: json_paths
     if: {category: [Administrative, Write, Delete, Action, Policy, Security, Alert, Autoscale, Recommendation, ServiceHealth, ResourceHealth]}
     has: [operationName, resourceId]
@@ -74,3 +105,5 @@ examples:
     fields: {event.action: role_granted, event.outcome: failure, user.name: bob@corp.example, source.ip: 198.51.100.4}
   - line: '{"category":"Administrative","operationName":"Microsoft.Storage/storageAccounts/write","resourceId":"/subscriptions/s-1","properties":{"requestbody":{"allowBlobPublicAccess":true}}}'
     fields: {labels.body: '{"allowBlobPublicAccess":true}'}
+  - line: '{"category":{"value":"Security"},"eventName":{"value":"Odd program run"},"eventTimestamp":"2026-12-01T10:00:03Z","operationName":{"value":"Microsoft.Security/locations/alerts/activate/action"},"properties":{"severity":"High","compromisedEntity":"vm-1"}}'
+    fields: {event.action: alert, rule.name: Odd program run, labels.alert_severity: high, host.name: vm-1}

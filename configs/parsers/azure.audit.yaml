@@ -1,6 +1,6 @@
 # The audit log of Microsoft Entra ID. Azure Monitor puts the record that Microsoft Graph returns into "properties".
 parser: azure.audit
-version: 2
+version: 3
 dataset: azure.audit
 device: true
 programs: [azure, entra]
@@ -31,6 +31,19 @@ tables:
     Set federation settings on domain: {event.action: federation_changed}
     Set domain authentication: {event.action: federation_changed}
     Consent to application: {event.action: consent_granted}
+  service: # These names stand for the service itself. As accounts, they would join unrelated alarms.
+    MS-PIM: {user.name: '', labels.automatic: 'true'}
+    Azure AD PIM: {user.name: '', labels.automatic: 'true'}
+    Managed Service Identity: {user.name: '', labels.automatic: 'true'}
+    Device Registration Service: {user.name: '', labels.automatic: 'true'}
+    Azure MFA StrongAuthenticationService: {user.name: '', labels.automatic: 'true'}
+    Azure Credential Configuration Endpoint Service: {user.name: '', labels.automatic: 'true'}
+    Microsoft Substrate Management: {user.name: '', labels.automatic: 'true'}
+    Microsoft Approval Management: {user.name: '', labels.automatic: 'true'}
+    Microsoft Invitation Acceptance Portal: {user.name: '', labels.automatic: 'true'}
+    Microsoft B2B Admin Worker: {user.name: '', labels.automatic: 'true'}
+    Windows Azure Service Management API: {user.name: '', labels.automatic: 'true'}
+    fim_password_service@support.onmicrosoft.com: {user.name: '', labels.automatic: 'true'}
   result:
     success: {event.outcome: success}
     failure: {event.outcome: failure}
@@ -46,7 +59,7 @@ messages:
       properties.activityDisplayName | operationName: event.code, table activity
       properties.result: labels.result, table result
       properties.resultReason | resultDescription: event.reason
-      properties.initiatedBy.user.userPrincipalName | properties.initiatedBy.app.displayName | identity: user.name
+      properties.initiatedBy.user.userPrincipalName | properties.initiatedBy.app.displayName | identity: user.name, labels.actor, table service
       properties.initiatedBy.user.id | properties.initiatedBy.app.servicePrincipalId: user.id
       properties.initiatedBy.user.ipAddress | callerIpAddress: source.ip
       properties.additionalDetails[key=User-Agent].value | properties.userAgent: user_agent.original
@@ -70,7 +83,7 @@ messages:
       activityDisplayName: event.code, table activity
       result: labels.result, table result
       resultReason: event.reason
-      initiatedBy.user.userPrincipalName | initiatedBy.app.displayName: user.name
+      initiatedBy.user.userPrincipalName | initiatedBy.app.displayName: user.name, labels.actor, table service
       initiatedBy.user.id | initiatedBy.app.servicePrincipalId: user.id
       initiatedBy.user.ipAddress: source.ip
       additionalDetails[key=User-Agent].value | userAgent: user_agent.original
@@ -96,3 +109,5 @@ examples:
     fields: {event.action: user_removed, event.outcome: failure, event.reason: Not found, user.name: HR sync, destination.user.name: bob@corp.example}
   - line: '{"activityDateTime":"2026-12-01T10:00:02Z","activityDisplayName":"Update application - Certificates and secrets management"}'
     fields: {event.action: credential_added}
+  - line: '{"activityDateTime":"2026-12-01T10:00:03Z","activityDisplayName":"Add member to role","initiatedBy":{"app":{"displayName":"MS-PIM"}}}'
+    fields: {user.name: '', labels.actor: MS-PIM, labels.automatic: 'true'}

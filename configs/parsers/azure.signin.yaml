@@ -1,31 +1,11 @@
 # Microsoft Entra ID sign-ins. Azure Monitor puts the record that Microsoft Graph returns into "properties".
 parser: azure.signin
-version: 1
+version: 2
 dataset: azure.signin
 device: true
 programs: [azure, entra]
 contains: ['SignInLogs"', '"Sign-in activity"', '"createdDateTime"']
 set: {event.category: authentication, event.action: login}
-tables:
-  # The tagged codes ask for a further step or a new token, and another record has the result. They are no wrong credentials.
-  code:
-    '0': {event.outcome: success, labels.result: success}
-    '16000': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Choose an account
-    '50058': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # No session for single sign-on
-    '50072': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Enroll in MFA
-    '50074': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # MFA required
-    '50076': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # MFA required
-    '50079': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Enroll in MFA
-    '50097': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Device authentication required
-    '50125': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Password reset or registration
-    '50133': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Session expired
-    '50140': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # "Stay signed in?"
-    '50173': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Grant expired
-    '65001': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Consent required
-    '70043': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Sign-in frequency
-    '70044': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Sign-in frequency
-    '700082': {event.outcome: failure, labels.result: interrupted, tags: same_attempt} # Refresh token expired
-    '*': {event.outcome: failure, labels.result: failure}
 messages:
   - pairs: json_paths
     if:
@@ -35,7 +15,7 @@ messages:
     fields:
       time | properties.createdDateTime: '@timestamp auto'
       properties.createdDateTime: '@timestamp iso'
-      resultType | properties.status.errorCode: event.code, table code
+      resultType | properties.status.errorCode: event.code, table entra_result
       resultDescription | properties.status.failureReason: event.reason
       properties.userPrincipalName | properties.servicePrincipalName: user.name
       properties.userId | properties.servicePrincipalId: user.id
@@ -66,7 +46,7 @@ messages:
     has: [createdDateTime, status.errorCode, userPrincipalName | servicePrincipalId | appId]
     fields:
       createdDateTime: '@timestamp iso'
-      status.errorCode: event.code, table code
+      status.errorCode: event.code, table entra_result
       status.failureReason: event.reason
       userPrincipalName | servicePrincipalName: user.name
       userId | servicePrincipalId: user.id
@@ -102,3 +82,5 @@ examples:
   - line: '{"id":"i-1","createdDateTime":"2026-12-01T10:00:02Z","userPrincipalName":"bob@corp.example","appDisplayName":"Office","ipAddress":"2001:db8::7","conditionalAccessStatus":"success","status":{"errorCode":50140,"failureReason":"Keep me signed in"},"deviceDetail":{"isCompliant":false}}'
     fields:
       {event.outcome: failure, tags: same_attempt, user.name: bob@corp.example, source.ip: '2001:db8::7', labels.deviceDetail.isCompliant: 'false'}
+  - line: '{"createdDateTime":"2026-12-01T10:00:03Z","userPrincipalName":"bob@corp.example","status":{"errorCode":53003}}'
+    fields: {event.outcome: failure, labels.result: failure, tags: same_attempt}

@@ -1,6 +1,6 @@
 # Cisco Duo's authentication, administrator and activity logs, from the Admin API or Duo Log Sync. Other values keep their names as labels.
 parser: duo
-version: 1
+version: 2
 dataset: duo
 device: true
 programs: [duo, duologsync]
@@ -10,6 +10,17 @@ tables:
     success: {event.outcome: success}
     SUCCESS: {event.outcome: success}
     '*': {event.outcome: failure} # Denied, or reported as fraud
+  # Only a wrong passcode or password is a guess. The other reasons are policies, and prompts that nobody accepted.
+  denial:
+    invalid_passcode: {}
+    Invalid passcode: {}
+    invalid_password: {}
+    verification_code_incorrect: {}
+    locked_out: {}
+    Locked out: {}
+    '*': {tags: same_attempt}
+  service: # These names stand for the service itself. As accounts, they would join unrelated alarms.
+    System: {user.name: '', labels.automatic: 'true'}
   type:
     enrollment: {event.category: iam, event.action: credential_added}
   action:
@@ -31,6 +42,7 @@ messages:
       event_type: event.code, table type
       result: labels.result, table result
       reason: event.reason
+      '[result=denied].reason | [result=fraud].reason | [result=error].reason | [result=FAILURE].reason | [result=FRAUD].reason | [result=ERROR].reason': table denial
       factor: labels.method
       user.name | username: user.name
       access_device.ip | ip: source.ip unless 0.0.0.0
@@ -43,7 +55,7 @@ messages:
     fields:
       isotimestamp: '@timestamp auto'
       action: event.code, table action
-      username: user.name
+      username: user.name, table service
       object: labels.object
   # The activity log, which Duo Log Sync reads in place of the administrator log
   - pairs: json_paths
@@ -55,7 +67,7 @@ messages:
       ts: '@timestamp auto'
       action.name | action: event.code, table action
       outcome.result: labels.result, table result
-      actor.name: user.name
+      actor.name: user.name, table service
       access_device.ip.address: source.ip
       target.name: labels.object
 examples:
@@ -71,3 +83,7 @@ examples:
     fields:
       {'@timestamp': '2026-12-01T10:00:00.250000000Z', event.action: credential_added, event.code: bypass_create, event.outcome: success,
        user.name: ann, source.ip: 203.0.113.9, labels.object: bob}
+  - line: '{"factor":"duo_push","reason":"no_response","result":"denied","txid":"t2","user":{"name":"alice"}}'
+    fields: {event.outcome: failure, tags: same_attempt}
+  - line: '{"factor":"passcode","reason":"invalid_passcode","result":"denied","txid":"t3","user":{"name":"alice"}}'
+    fields: {event.outcome: failure, tags: ''}

@@ -1,6 +1,6 @@
 # Falco's alerts as text, which lacks the name of the rule: rule.name is the output up to its first value.
 parser: falco.text
-version: 1
+version: 2
 dataset: falco
 applications: [falco]
 set: {event.category: intrusion_detection, event.action: alert}
@@ -23,7 +23,9 @@ messages:
     pairs: key=value
     fields:
       user: user.name unless <NA>
-      file: file.path
+      file: descriptor unless <NA>
+      connection: descriptor unless <NA>
+      fd.name: descriptor unless <NA>
       proc_exepath: process.executable
       container_id: container.id unless host
       container_name: container.name unless host
@@ -37,3 +39,5 @@ examples:
     fields: {rule.name: New program run, labels.alert_severity: critical, user.name: alice, container.id: 0a1b}
   - line: '<11>Dec  1 10:00:00 web-1 falco[700]: 2026-12-01T10:00:00.250000000+0000: Error File written below /etc file=/etc/a user=bob'
     fields: {rule.name: File written below /etc, labels.alert_severity: high}
+  - line: '<13>Dec  1 10:00:00 web-1 falco: 10:00:00.250000000: Notice Odd connection | connection=192.0.2.5:40112->203.0.113.9:4444 user=root'
+    fields: {source.ip: 192.0.2.5, source.port: 40112, destination.ip: 203.0.113.9, destination.port: 4444, file.path: ''}

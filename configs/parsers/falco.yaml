@@ -1,6 +1,6 @@
 # Falco's alerts with json_output, also as Falcosidekick forwards them. Values without a target keep their names as labels.
 parser: falco
-version: 1
+version: 2
 dataset: falco
 device: true
 programs: [falco, falco-*, falcosidekick]
@@ -33,7 +33,7 @@ messages:
       output_fields.fd.cip | output_fields.ct.srcip: source.ip
       output_fields.fd.sip: destination.ip
       output_fields.fd.sport: destination.port
-      output_fields.fd.name: file.path
+      output_fields.fd.name: descriptor unless <NA>
       output_fields.proc.pid: process.pid
       output_fields.proc.exepath: process.executable
       output_fields.proc.cmdline: process.command_line
@@ -46,3 +46,11 @@ examples:
       {'@timestamp': '2026-12-01T10:00:00.250000000Z', event.action: alert, host.name: web-1, rule.name: Password file read,
        labels.alert_severity: medium, labels.attack: '["T1003.008"]', user.name: alice, file.path: /etc/shadow, container.id: '',
        process.command_line: cat /etc/shadow, labels.output_fields.k8s.pod.name: shop-1}
+  - line: '{"output":"x","priority":"Notice","rule":"Odd connection","output_fields":{"fd.name":"2001:db8::5:40112->2001:db8::9:4444"}}'
+    fields: {source.ip: '2001:db8::5', source.port: 40112, destination.ip: '2001:db8::9', destination.port: 4444, file.path: ''}
+  - line: '{"output":"x","priority":"Notice","rule":"Odd listener","output_fields":{"fd.name":"0.0.0.0:4444"}}'
+    fields: {source.ip: '', destination.port: 4444, file.path: ''}
+  - line: '{"output":"x","priority":"Notice","rule":"Odd socket","output_fields":{"fd.name":"ffff8801->ffff8802 /run/docker.sock"}}'
+    fields: {destination.ip: '', file.path: /run/docker.sock}
+  - line: '{"output":"x","priority":"Notice","rule":"Odd file","output_fields":{"fd.name":"/tmp/a->192.0.2.5:80"}}'
+    fields: {destination.ip: '', file.path: '/tmp/a->192.0.2.5:80'}

@@ -1,6 +1,6 @@
 # Cloud Audit Logs of Google Cloud as Cloud Logging exports them, including those of GKE and those that Google Workspace shares.
 parser: gcp.audit
-version: 2
+version: 3
 dataset: gcp.audit
 device: true
 programs: [gcp]
@@ -32,7 +32,7 @@ messages:
       protoPayload.status.message: event.reason
       protoPayload.methodName: event.code, table method
       protoPayload.serviceName: service.name
-      protoPayload.authenticationInfo.principalEmail | protoPayload.authenticationInfo.principalSubject: user.name
+      protoPayload.authenticationInfo.principalEmail | protoPayload.authenticationInfo.principalSubject | protoPayload.metadata.event.parameter[name=affected_email_address].value: user.name unless system@google.com
       protoPayload.requestMetadata.callerIp: source.ip
       protoPayload.requestMetadata.callerSuppliedUserAgent: user_agent.original
       resource.labels.project_id: labels.account
@@ -47,6 +47,8 @@ messages:
       protoPayload.metadata.event[].eventName: labels.eventName
       protoPayload.metadata.event.parameter[name=SETTING_NAME].value: labels.setting_name
       protoPayload.metadata.event.parameter[name=NEW_VALUE].value: labels.new_value
+      protoPayload.metadata.event.parameter[name=is_suspicious].boolValue: labels.is_suspicious
+      protoPayload.metadata.event.parameter[name=login_failure_type].value: event.reason, table google_failure
       protoPayload.metadata.event.parameter{}: labels.parameters
       protoPayload.serviceData.policyDelta.auditConfigDeltas{}: labels.auditConfigDeltas
       protoPayload.metadata.instanceMetadataDelta{} | protoPayload.metadata.projectMetadataDelta{}: labels.metadataDelta
@@ -63,3 +65,5 @@ examples:
     fields: {event.action: login, event.outcome: failure, user.name: carol@corp.example, source.ip: 198.51.100.4, labels.eventName: login_failure}
   - line: '{"protoPayload":{"methodName":"v1.compute.instances.setMetadata","metadata":{"instanceMetadataDelta":{"addedMetadataKeys":["ssh-keys"]}}}}'
     fields: {labels.metadataDelta: '{"addedMetadataKeys":["ssh-keys"]}'}
+  - line: '{"protoPayload":{"methodName":"google.login.LoginService.suspiciousLogin","authenticationInfo":{},"metadata":{"event":[{"parameter":[{"name":"affected_email_address","value":"bob@corp.example"}]}]}}}'
+    fields: {user.name: bob@corp.example}

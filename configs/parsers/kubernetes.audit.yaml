@@ -1,6 +1,7 @@
-# The audit log of the Kubernetes API server (audit.k8s.io/v1). The labels about pods and roles need the level Request.
+# The audit log of the Kubernetes API server (audit.k8s.io/v1). The labels about workloads and roles need the bodies that the policy in
+# docs/collect/cloud.md records. A patch names only what it changes, so roles and bindings are read from the response.
 parser: kubernetes.audit
-version: 3
+version: 4
 dataset: kubernetes.audit
 device: true
 programs: [k8s-audit, kube-audit, kube-apiserver, kube-apiserver-audit, kubernetes]
@@ -21,6 +22,36 @@ tables:
   subresource:
     exec: {event.category: process, event.action: container_exec}
     attach: {event.category: process, event.action: container_exec}
+  # The cluster's own components. Anybody with rights in kube-system can use its other accounts, so they are not listed.
+  component:
+    'system:apiserver': {labels.automatic: 'true'}
+    'system:kube-controller-manager': {labels.automatic: 'true'}
+    'system:kube-scheduler': {labels.automatic: 'true'}
+    'system:kube-proxy': {labels.automatic: 'true'}
+    'starts_with system:node:': {labels.automatic: 'true'}
+    'starts_with eks:': {labels.automatic: 'true'}
+    'aksService': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:certificate-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:clusterrole-aggregation-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:cronjob-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:daemon-set-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:deployment-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:job-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:namespace-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:node-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:pv-protection-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:pvc-protection-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:replicaset-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:replication-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:service-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:service-account-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:statefulset-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:ttl-after-finished-controller': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:generic-garbage-collector': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:persistent-volume-binder': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:cloud-controller-manager': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:cluster-autoscaler': {labels.automatic: 'true'}
+    'system:serviceaccount:kube-system:karpenter': {labels.automatic: 'true'}
 messages:
   - pairs: json_paths
     has: [auditID | objectRef.resource, stage | verb]
@@ -30,7 +61,7 @@ messages:
       stage: labels.stage, table stage
       responseStatus.code: http.response.status_code, table status
       responseStatus.message | responseStatus.reason: event.reason
-      user.username: user.name
+      user.username: user.name, table component
       user.uid: user.id
       impersonatedUser.username: destination.user.name
       sourceIPs[last]: source.ip # The others come from headers that the client can set.
@@ -44,18 +75,21 @@ messages:
       objectRef.namespace: labels.objectRef.namespace
       objectRef.name | requestObject.metadata.name | requestObject.metadata.generateName: labels.objectRef.name
       annotations.authorization.k8s.io/decision: labels.decision
-      requestObject.roleRef.name: labels.role
-      requestObject.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.initContainers.securityContext[privileged=true].privileged | requestObject.spec.template.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.template.spec.initContainers.securityContext[privileged=true].privileged | requestObject.spec.jobTemplate.spec.template.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.jobTemplate.spec.template.spec.initContainers.securityContext[privileged=true].privileged: labels.privileged
+      responseObject.roleRef.name | requestObject.roleRef.name: labels.role
+      requestObject.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.initContainers.securityContext[privileged=true].privileged | requestObject.spec.template.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.template.spec.initContainers.securityContext[privileged=true].privileged | requestObject.spec.jobTemplate.spec.template.spec.containers.securityContext[privileged=true].privileged | requestObject.spec.jobTemplate.spec.template.spec.initContainers.securityContext[privileged=true].privileged | requestObject.spec.ephemeralContainers.securityContext[privileged=true].privileged: labels.privileged
       requestObject.spec.hostPID | requestObject.spec.template.spec.hostPID | requestObject.spec.jobTemplate.spec.template.spec.hostPID: labels.hostPID
-      requestObject.spec.hostNetwork: labels.hostNetwork
+      requestObject.spec.hostNetwork | requestObject.spec.template.spec.hostNetwork | requestObject.spec.jobTemplate.spec.template.spec.hostNetwork: labels.hostNetwork
       requestObject.spec.containers.image | requestObject.spec.template.spec.containers.image | requestObject.spec.jobTemplate.spec.template.spec.containers.image: container.image.name
       requestObject.spec.containers[].securityContext.capabilities.add: labels.capabilities
       requestObject.spec.volumes[].hostPath.path | requestObject.spec.template.spec.volumes[].hostPath.path | requestObject.spec.jobTemplate.spec.template.spec.volumes[].hostPath.path: labels.hostPath
+      requestObject.spec.volumes{} | requestObject.spec.template.spec.volumes{} | requestObject.spec.jobTemplate.spec.template.spec.volumes{} | requestObject[kind=PersistentVolume].spec{}: labels.volumes
       requestObject.spec.type: labels.service_type
       requestObject.spec.signerName: labels.signerName
-      requestObject.rules{}: labels.rules
+      responseObject.rules{} | requestObject.rules{}: labels.rules
       user.groups[]: labels.user.groups
-      requestObject.subjects[].name: labels.subject
+      responseObject.subjects[].name | requestObject.subjects[].name: labels.subject
+      responseObject.subjects{} | requestObject.subjects{}: labels.subjects
+      requestObject{}: labels.request # Last, because it can use up the space for labels.
 examples:
   - line: '{"kind":"Event","apiVersion":"audit.k8s.io/v1","level":"Metadata","auditID":"a-1","stage":"ResponseStarted","requestURI":"/api/v1/namespaces/shop/pods/web-0/exec?command=%2Fbin%2Fsh&stdin=true","verb":"create","user":{"username":"alice","groups":["dev","system:authenticated"]},"sourceIPs":["198.51.100.66","203.0.113.9"],"userAgent":"kubectl/v1.33.0","objectRef":{"resource":"pods","namespace":"shop","name":"web-0","apiVersion":"v1","subresource":"exec"},"responseStatus":{"metadata":{},"code":101},"requestReceivedTimestamp":"2026-12-01T10:00:00.123456Z","stageTimestamp":"2026-12-01T10:00:00.200000Z","annotations":{"authorization.k8s.io/decision":"allow"}}'
     fields:

@@ -1,7 +1,7 @@
 # The unified audit log of Microsoft 365, as the Office 365 Management Activity API returns it. Values without a target keep their names as
 # labels.
 parser: m365.audit
-version: 2
+version: 3
 dataset: m365.audit
 utc: true
 device: true
@@ -28,6 +28,9 @@ tables:
     Add member to role.: {event.category: iam, event.action: role_granted}
     Add eligible member to role.: {event.category: iam, event.action: role_granted}
     Add-RoleGroupMember: {event.category: iam, event.action: role_granted}
+    Update-RoleGroupMember: {event.category: iam, event.action: role_granted}
+    New-ManagementRoleAssignment: {event.category: iam, event.action: role_granted}
+    Add-eDiscoveryCaseAdmin: {event.category: iam, event.action: role_granted, labels.role: eDiscovery Administrator}
     Disable Strong Authentication.: {event.category: iam, event.action: mfa_removed}
     Add service principal credentials.: {event.category: iam, event.action: credential_added}
     'Update application – Certificates and secrets management': {event.category: iam, event.action: credential_added}
@@ -40,23 +43,48 @@ tables:
     UpdateInboxRules: {event.category: email, event.action: mail_rule_changed}
     New-TransportRule: {event.category: email, event.action: mail_rule_changed}
     Set-TransportRule: {event.category: email, event.action: mail_rule_changed}
+    New-JournalRule: {event.category: email, event.action: mail_rule_changed}
+    Set-JournalRule: {event.category: email, event.action: mail_rule_changed}
     Set-Mailbox: {event.category: email, event.action: mailbox_changed}
     FileAccessed: {event.category: file, event.action: file_read}
     FileDownloaded: {event.category: file, event.action: file_downloaded}
     FileUploaded: {event.category: file, event.action: file_created}
     FileDeleted: {event.category: file, event.action: file_removed}
-    AlertTriggered: {event.category: threat, event.action: risk_detected}
-  logon_error: # The tagged errors ask for a further step, and another record has the result.
-    None: {event.category: authentication}
-    KmsiInterrupt: {event.outcome: failure, tags: same_attempt}
-    UserStrongAuthClientAuthNRequired: {event.outcome: failure, tags: same_attempt}
-    UserStrongAuthClientAuthNRequiredInterrupt: {event.outcome: failure, tags: same_attempt}
-    UserStrongAuthEnrollmentRequired: {event.outcome: failure, tags: same_attempt}
-    UserStrongAuthEnrollmentRequiredInterrupt: {event.outcome: failure, tags: same_attempt}
-    DeviceAuthenticationRequired: {event.outcome: failure, tags: same_attempt}
-    PasswordResetRegistrationRequiredInterrupt: {event.outcome: failure, tags: same_attempt}
-    UserInformationNotProvided: {event.outcome: failure, tags: same_attempt}
-    '*': {event.outcome: failure}
+    AlertTriggered: {event.category: intrusion_detection, event.action: alert}
+    AlertEntityGenerated: {event.category: intrusion_detection, event.action: alert}
+  alert_status:
+    Dismissed: {event.action: alert_withdrawn}
+  service: # These names stand for the service itself. As accounts, they would join unrelated alarms.
+    SecurityComplianceAlerts: {user.name: '', labels.automatic: 'true'}
+    SecurityComplianceInsights: {user.name: '', labels.automatic: 'true'}
+    AirInvestigation: {user.name: '', labels.automatic: 'true'}
+    ThreatIntel: {user.name: '', labels.automatic: 'true'}
+    DlpAgent: {user.name: '', labels.automatic: 'true'}
+    DlpPolicyEventBasedAssistantOneDriveForBusiness: {user.name: '', labels.automatic: 'true'}
+    DlpPolicyEventBasedAssistantSharePoint: {user.name: '', labels.automatic: 'true'}
+    DLPAgent: {user.name: '', labels.automatic: 'true'}
+    'starts_with NT AUTHORITY\': {user.name: '', labels.automatic: 'true'}
+    'starts_with NT SERVICE\': {user.name: '', labels.automatic: 'true'}
+    S-1-5-18: {user.name: '', labels.automatic: 'true'}
+    'SHAREPOINT\system': {user.name: '', labels.automatic: 'true'}
+    Service Account: {user.name: '', labels.automatic: 'true'}
+    Microsoft Teams Sync: {user.name: '', labels.automatic: 'true'}
+    fim_password_service@support.onmicrosoft.com: {user.name: '', labels.automatic: 'true'}
+    # These stand for any application, or for anybody.
+    app@sharepoint: {user.name: ''}
+    Application: {user.name: ''}
+    Certificate: {user.name: ''}
+    Unknown: {user.name: ''}
+    Not Available: {user.name: ''}
+    anonymous: {user.name: ''}
+    urn:spo:anon: {user.name: ''}
+  os: # One device reports its system with and without a version, and an iPad can claim to be a Mac.
+    starts_with Windows: {labels.os_family: windows}
+    starts_with Mac: {labels.os_family: apple}
+    starts_with Ios: {labels.os_family: apple}
+    starts_with iOS: {labels.os_family: apple}
+    starts_with Android: {labels.os_family: linux}
+    starts_with Linux: {labels.os_family: linux}
   ingestion:
     'False': {event.category: configuration, event.action: logging_disabled}
 messages:
@@ -67,19 +95,28 @@ messages:
       CreationTime: '@timestamp iso'
       ResultStatus: labels.ResultStatus, table result
       Operation: event.code, table operation
-      LogonError: event.reason, table logon_error
+      LogonError: event.reason
+      '[ErrorNumber=0].LogonError | ErrorNumber | LogonError': table entra_result unless 0 unless None
       Workload: service.name
-      UserId: user.name
+      UserId: user.name, labels.UserId, table service
+      # The account that an alert or a finding is about
+      '[EntityType=User].AlertEntityId | [UserId=SecurityComplianceAlerts].Data > f3u | [UserId=SecurityComplianceAlerts].Data > suid | [UserId=SecurityComplianceAlerts].Data > trc | [UserId=SecurityComplianceAlerts].Data > Entities.Upn': user.name
+      '[Operation=TIMailData].Recipients | ExchangeMetaData.From | SharePointMetaData.From': user.name
+      '[Operation=AlertTriggered].Name | [Operation=AlertEntityGenerated].Name': rule.name
+      '[Operation=AlertTriggered].Severity | [Operation=AlertEntityGenerated].Severity': table vendor_alert
+      '[Operation=AlertTriggered].Status | [Operation=AlertEntityGenerated].Status': table alert_status
       UserKey: user.id
       ClientIP | ClientIPAddress | ActorIpAddress: source.ip
       ExtendedProperties[Name=UserAgent].Value | UserAgent | ClientInfoString: user_agent.original
-      Target[Type=5].ID | Parameters[Name=Member].Value: destination.user.name
+      Target[Type=5].ID | Parameters[Name=Member].Value | Parameters[Name=Members].Value | Parameters[Name=User].Value | Parameters[Name=Trustee].Value: destination.user.name
       OrganizationId: labels.account
       ObjectId: labels.ObjectId
       ExtendedProperties[Name=RequestType].Value | RequestType: labels.RequestType
-      ModifiedProperties[Name=Role.DisplayName].NewValue: labels.role
+      ModifiedProperties[Name=Role.DisplayName].NewValue | [Operation=Add-RoleGroupMember].Parameters[Name=Identity].Value | [Operation=Update-RoleGroupMember].Parameters[Name=Identity].Value | [Operation=New-ManagementRoleAssignment].Parameters[Name=Role].Value: labels.role
+      DeviceProperties[Name=OS].Value: labels.os, table os
+      DeviceProperties[Name=SessionId].Value: labels.session
       Parameters[Name=UnifiedAuditLogIngestionEnabled].Value: table ingestion
-      Parameters[Name=ForwardTo].Value | Parameters[Name=ForwardAsAttachmentTo].Value | Parameters[Name=RedirectTo].Value | Parameters[Name=ForwardingSmtpAddress].Value | Parameters[Name=ForwardingAddress].Value | Parameters[Name=RedirectMessageTo].Value | Parameters[Name=BlindCopyTo].Value: labels.forward_to
+      Parameters[Name=ForwardTo].Value | Parameters[Name=ForwardAsAttachmentTo].Value | Parameters[Name=RedirectTo].Value | Parameters[Name=ForwardingSmtpAddress].Value | Parameters[Name=ForwardingAddress].Value | Parameters[Name=RedirectMessageTo].Value | Parameters[Name=BlindCopyTo].Value | Parameters[Name=CopyTo].Value | Parameters[Name=AddToRecipients].Value | Parameters[Name=JournalEmailAddress].Value | OperationProperties[Name=RuleActions].Value > Recipients | OperationProperties[Name=ServerRule].Value > Actions.Recipients.Values.Value: labels.forward_to
       Parameters{}: labels.Parameters
       OperationProperties{}: labels.OperationProperties
       ExtendedProperties{}: labels.ExtendedProperties
@@ -98,3 +135,17 @@ examples:
     fields: {event.action: role_granted, destination.user.name: mallory@corp.example, labels.role: Global Administrator}
   - line: '{"CreationTime":"2026-12-01T10:00:03","Operation":"Update application – Certificates and secrets management ","Workload":"AzureActiveDirectory"}'
     fields: {event.action: credential_added}
+  - line: '{"CreationTime":"2026-12-01T10:00:04","Operation":"UserLoginFailed","RecordType":15,"ErrorNumber":"50199","LogonError":"CmsiInterrupt","UserId":"Not Available"}'
+    fields: {event.outcome: failure, tags: same_attempt, user.name: '', labels.ErrorNumber: '50199'}
+  - line: '{"CreationTime":"2026-12-01T10:00:05","Operation":"UserLoggedIn","RecordType":15,"ErrorNumber":"0","LogonError":"FlowTokenExpired"}'
+    fields: {event.outcome: failure, tags: same_attempt}
+  - line: '{"CreationTime":"2026-12-01T10:00:06","Operation":"UserLoggedIn","RecordType":15,"ErrorNumber":"0","LogonError":"None"}'
+    fields: {event.outcome: success, tags: ''}
+  - line: '{"CreationTime":"2026-12-01T10:00:07","Operation":"AlertTriggered","RecordType":40,"UserId":"SecurityComplianceAlerts","Name":"Unusual sending","Severity":"High","Data":"{\"f3u\":\"bob@corp.example\"}"}'
+    fields: {event.action: alert, rule.name: Unusual sending, labels.alert_severity: high, user.name: bob@corp.example}
+  - line: '{"CreationTime":"2026-12-01T10:00:08","Operation":"AlertTriggered","RecordType":40,"UserId":"SecurityComplianceAlerts","Name":"Campaign","Severity":"Low","Data":"{]"}'
+    fields: {event.action: alert, labels.alert_severity: low, user.name: ''}
+  - line: '{"CreationTime":"2026-12-01T10:00:09","Operation":"Set-Mailbox","RecordType":1,"UserId":"NT AUTHORITY\\SYSTEM (w3wp)"}'
+    fields: {user.name: '', labels.automatic: 'true'}
+  - line: '{"CreationTime":"2026-12-01T10:00:10","Operation":"UpdateInboxRules","RecordType":2,"OperationProperties":[{"Name":"RuleActions","Value":"[{\"ActionType\":\"Forward\",\"Recipients\":[\"drop@mail.example\"]}]"}]}'
+    fields: {event.action: mail_rule_changed, labels.forward_to: drop@mail.example}

@@ -1,7 +1,7 @@
 # The Okta System Log. Values without a target keep their names as labels. Exports from data warehouses write the top-level names in
 # lowercase.
 parser: okta.system
-version: 2
+version: 3
 dataset: okta.system
 utc: true
 device: true
@@ -32,12 +32,31 @@ tables:
     system.log_stream.lifecycle.deactivate: {event.category: configuration, event.action: logging_disabled}
     system.log_stream.lifecycle.delete: {event.category: configuration, event.action: logging_disabled}
     security.threat.detected: {event.category: threat, event.action: risk_detected}
+    security.attack.start: {event.category: threat, event.action: risk_detected}
+    security.breached_credential.detected: {event.category: threat, event.action: risk_detected}
+    user.risk.detect: {event.category: threat, event.action: risk_detected}
   result:
     SUCCESS: {event.outcome: success}
     ALLOW: {event.outcome: success}
     FAILURE: {event.outcome: failure}
     DENY: {event.outcome: failure}
+    UNANSWERED: {event.outcome: failure}
+    ABANDONED: {event.outcome: failure}
     '*': {event.outcome: unknown}
+  # Only a wrong credential or account is a guess. The other failed logins are policy denials, expired passwords and the like.
+  login_result:
+    DENY: {tags: same_attempt}
+    UNANSWERED: {tags: same_attempt}
+    ABANDONED: {tags: same_attempt}
+  login_failure:
+    INVALID_CREDENTIALS: {}
+    VERIFICATION_ERROR: {}
+    UNKNOWN_USER: {}
+    LOCKED_OUT: {}
+    '*': {tags: same_attempt}
+  service: # These names stand for the service itself. As accounts, they would join unrelated alarms.
+    system@okta.com: {user.name: '', labels.automatic: 'true'}
+    unknown: {user.name: ''}
 messages:
   - pairs: json_paths
     has: [eventType | eventtype, published, uuid | actor.id | actor.alternateId]
@@ -47,11 +66,14 @@ messages:
       eventType | eventtype: event.code, table type
       outcome.result: labels.outcome.result, table result
       outcome.reason: event.reason
-      actor.alternateId: user.name
+      '[eventType=user.session.start].outcome.result | [eventtype=user.session.start].outcome.result': table login_result
+      '[eventType=user.session.start].outcome[result=FAILURE].reason | [eventtype=user.session.start].outcome[result=FAILURE].reason': table login_failure
+      actor.alternateId: user.name, table service
+      '[eventType=user.risk.detect].target[type=User].alternateId | [eventType=security.breached_credential.detected].target[type=User].alternateId': user.name
       actor.id: user.id
       client.ipAddress: source.ip # request.ipChain includes what the client claims.
       client.userAgent.rawUserAgent: user_agent.original
-      target[type=User].alternateId: destination.user.name
+      target[type=User].alternateId: destination.user.name unless unknown
       target[type=UserGroup].displayName: group.name
       debugContext.debugData.privilegeGranted | debugcontext.debugData.privilegeGranted: labels.role
       debugcontext.debugData.factor: labels.debugContext.debugData.factor
@@ -77,3 +99,9 @@ examples:
     fields:
       {'@timestamp': '2026-12-01T10:00:02.000000000Z', event.action: role_granted, labels.role: Super administrator,
        labels.securityContext.isProxy: 'true', labels.debugData: '{"privilegeGranted":"Super administrator"}'}
+  - line: '{"actor":{"alternateId":"bob@corp.example"},"eventType":"user.session.start","published":"2026-12-01T10:00:03Z","outcome":{"result":"FAILURE","reason":"PASSWORD_EXPIRED"}}'
+    fields: {event.outcome: failure, tags: same_attempt}
+  - line: '{"actor":{"alternateId":"unknown"},"eventType":"user.session.start","published":"2026-12-01T10:00:04Z","outcome":{"result":"FAILURE","reason":"VERIFICATION_ERROR"}}'
+    fields: {event.outcome: failure, tags: '', user.name: ''}
+  - line: '{"actor":{"alternateId":"system@okta.com"},"eventType":"user.risk.detect","published":"2026-12-01T10:00:05Z","target":[{"type":"User","alternateId":"bob@corp.example"}]}'
+    fields: {event.action: risk_detected, user.name: bob@corp.example}

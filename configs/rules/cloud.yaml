@@ -48,7 +48,7 @@ rules:
         alarms: []
 
   - id: cloud-admin-granted
-    version: 1
+    version: 2
     title: Privileged cloud role granted
     description: >-
       An account has gained administrative rights in a cloud account, directory or organization. Find out who granted them and why. If the
@@ -58,7 +58,9 @@ rules:
     # The two IDs are those of the Azure roles Owner and User Access Administrator.
     where: >-
       event.action == role_granted and event.outcome == success and ((event.dataset in (aws.cloudtrail, azure.activity, azure.audit,
-      github.audit, m365.audit, okta.system) and labels.role like ("*admin*", "*/IAMFullAccess")) or (event.dataset == azure.activity and
+      github.audit, m365.audit, okta.system) and labels.role like ("*admin*", "*/IAMFullAccess")) or (event.dataset == m365.audit and
+      not labels.automatic == true and labels.role like ("*Organization Management*", "*Recipient Management*",
+      "*Discovery Management*", "*Compliance Management*", "*Role Management*", "*eDiscovery*")) or (event.dataset == azure.activity and
       labels.body like ("*8e3af657-a8ff-443c-a75c-2fe8c4bcb635*", "*18d7d88d-d35e-4fb5-a5c3-7773c20a72d9*")) or (event.dataset ==
       gcp.audit and (labels.role matches "(?i)owner|editor|admin" or labels.role__2 matches "(?i)owner|editor|admin" or labels.role__3
       matches "(?i)owner|editor|admin" or labels.role__4 matches "(?i)owner|editor|admin" or labels.role__5 matches
@@ -75,6 +77,9 @@ rules:
           - '{"activityDateTime":"2026-12-01T10:00:01Z","activityDisplayName":"Add member to role","result":"success","initiatedBy":{"user":{"userPrincipalName":"alice@corp.example"}},"targetResources":[{"userPrincipalName":"mallory@corp.example","modifiedProperties":[{"displayName":"Role.DisplayName","newValue":"\"Directory Readers\""}]}]}'
           - '{"timestamp":"2026-12-01T10:00:02Z","protoPayload":{"methodName":"SetIamPolicy","authenticationInfo":{"principalEmail":"alice@corp.example"},"serviceData":{"policyDelta":{"bindingDeltas":[{"action":"REMOVE","role":"roles/owner","member":"user:bob@corp.example"}]}}}}'
         alarms: []
+      - lines:
+          - '{"CreationTime":"2026-12-01T10:00:00","Operation":"Add-RoleGroupMember","Workload":"Exchange","UserId":"alice@corp.example","Parameters":[{"Name":"Identity","Value":"Organization Management"},{"Name":"Member","Value":"bob"}],"ResultStatus":"True"}'
+        alarms: ['m365.audit alice@corp.example bob']
 
   - id: cloud-federation-changed
     version: 1
@@ -98,16 +103,16 @@ rules:
         alarms: []
 
   - id: cloud-credential-added
-    version: 1
+    version: 2
     title: Long-lived credential added to a cloud application
     description: >-
       A new secret, certificate, service account key or API token keeps working after passwords are reset. Confirm that the owner of the
       application created it.
     severity: low
-    attack: [T1098.001]
+    attack: [T1098.001, T1550.001]
     where: >-
-      event.action == credential_added and event.outcome == success and event.dataset in (azure.audit, gcp.audit, m365.audit, okta.system)
-      and not user.name == "Managed Service Identity"
+      event.action == credential_added and event.outcome == success and event.dataset in (azure.audit, gcp.audit, m365.audit,
+      okta.system) and not labels.actor == "Managed Service Identity"
     key: [event.dataset, user.name?]
     examples:
       - lines:
@@ -145,7 +150,7 @@ rules:
         alarms: []
 
   - id: mfa-fatigue
-    version: 1
+    version: 2
     title: Repeated MFA prompts denied or ignored
     description: >-
       Five MFA challenges for one account failed within ten minutes. Someone who knows the password may be sending prompts until the user
@@ -155,7 +160,9 @@ rules:
     where: >-
       (event.dataset == azure.signin and event.code == 500121) or (event.dataset == okta.system and event.code ==
       user.mfa.okta_verify.deny_push) or (event.dataset == okta.system and event.code == user.authentication.auth_via_mfa and
-      event.outcome == failure and labels.debugContext.debugData.factor == OKTA_VERIFY_PUSH)
+      event.outcome == failure and (labels.debugContext.debugData.factor == OKTA_VERIFY_PUSH or labels.outcome.result in (UNANSWERED,
+      ABANDONED))) or (event.dataset == m365.audit and labels.ErrorNumber == 500121) or (event.dataset == duo and event.reason like
+      ("no?response", "user?mistake", "user?cancelled", "call?timed?out"))
     key: [user.name]
     threshold: 5
     window_seconds: 600
@@ -172,19 +179,31 @@ rules:
           - repeat: 9
             line: '{"createdDateTime":"2026-12-01T10:00:00Z","appDisplayName":"Office","userPrincipalName":"alice@corp.example","status":{"errorCode":50074}}'
         alarms: []
+      - lines:
+          - repeat: 5
+            line: '{"published":"2026-12-01T10:00:00Z","eventType":"user.authentication.auth_via_mfa","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"UNANSWERED"}}'
+        alarms: ['alice@corp.example']
+      - lines:
+          - repeat: 5
+            line: '{"CreationTime":"2026-12-01T10:00:00","Operation":"UserLoginFailed","Workload":"AzureActiveDirectory","UserId":"alice@corp.example","ErrorNumber":"500121","ClientIP":"203.0.113.9"}'
+        alarms: ['alice@corp.example']
+      - lines:
+          - repeat: 5
+            line: '{"factor":"duo_push","reason":"no_response","result":"denied","txid":"t","user":{"name":"alice"}}'
+        alarms: ['alice']
 
   - id: cloud-attack-tool
-    version: 1
+    version: 2
     title: Cloud API called by an attack tool
     description: >-
       The client names itself as a tool or system for penetration tests, or as a scanner that verifies leaked keys. Unless a test is under
       way, revoke the credentials.
     severity: medium
-    attack: [T1078.004, T1526]
+    attack: [T1078.004, T1526, T1087.004]
     where: >-
-      event.dataset in (aws.cloudtrail, azure.signin, azure.audit, gcp.audit, github.audit, kubernetes.audit, m365.audit, okta.system) and
-      user_agent.original like ("*-kali*", "*+kali*", "*parrot*", "*pentoo*", "*trufflehog*", "*azurehound*", "*aadinternals*",
-      "*roadtools*", "*cloudfox*", "*kube-hunter*", "*peirates*")
+      event.dataset in (aws.cloudtrail, azure.signin, azure.audit, gcp.audit, github.audit, kubernetes.audit, m365.audit, okta.system)
+      and user_agent.original like ("*-kali*", "*+kali*", "*parrot*", "*pentoo*", "*trufflehog*", "*azurehound*", "*aadinternals*",
+      "*roadtools*", "*roadrecon*", "*teamfiltration*", "*cloudfox*", "*kube-hunter*", "*peirates*")
     key: [user.name?]
     examples:
       - lines:

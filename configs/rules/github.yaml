@@ -143,14 +143,16 @@ rules:
         alarms: []
 
   - id: github-secret-exposed
-    version: 1
+    version: 2
     title: Secret pushed to GitHub
     description: >-
       Everyone who can read the repository can use the secret, also after the commit is removed. Revoke it, and check where it was used.
     severity: medium
     attack: [T1552.001]
-    where: event.dataset == github.audit and event.code in (secret_scanning_alert.create, secret_scanning_push_protection.bypass)
-    key: [user.name?]
+    where: >-
+      event.dataset == github.audit and event.code in (secret_scanning_alert.create, secret_scanning_alert.reopen,
+      secret_scanning_alert.public_leak, secret_scanning_push_protection.bypass)
+    key: [user.name?, labels.repo?]
     examples:
       - lines:
           - '{"created_at":1796119200000,"action":"secret_scanning_push_protection.bypass","actor":"alice","org":"example"}'
@@ -158,6 +160,9 @@ rules:
       - lines:
           - '{"created_at":1796119200000,"action":"secret_scanning_alert.resolve","actor":"alice","org":"example"}'
         alarms: []
+      - lines:
+          - '{"@timestamp":1796119200000,"action":"secret_scanning_alert.create","actor":"github","org":"example","repo":"example/shop"}'
+        alarms: ['example/shop']
 
   - id: github-runner-added
     version: 1

@@ -109,7 +109,7 @@ rules:
         alarms: []
 
   - id: gcp-privileged-pod
-    version: 1
+    version: 2
     title: GKE workload with access to its node
     description: >-
       The workload is privileged, shares the process namespace of the node or mounts its root directory, so it can take over the node.
@@ -117,10 +117,17 @@ rules:
     severity: high
     attack: [T1610, T1611]
     where: >-
-      event.dataset == gcp.audit and event.code like ("io.k8s.*.pods.create", "io.k8s.*.daemonsets.create", "io.k8s.*.deployments.create",
-      "io.k8s.*jobs.create") and event.outcome == success and not user.name like ("system:kube-*", "system:node:*",
-      "system:addon-manager", "system:serviceaccount:kube-system:*") and labels.request like ("*\"privileged\":true*",
-      "*\"hostPID\":true*", "*\"hostPath\":{\"path\":\"/\"*")
+      event.dataset == gcp.audit and event.code starts_with io.k8s. and event.code matches
+      "\\.(pods|daemonsets|deployments|replicasets|statefulsets|jobs|cronjobs)\\.(create|update|patch)$" and event.outcome == success
+      and not user.name like ("system:kube-*", "system:node:*", "system:addon-manager",
+      "system:serviceaccount:kube-system:*-controller") and (labels.request matches
+      "(privileged|hostPID)(\":|\",\"value\":)true|\"value\":true[^}]*/(privileged|hostPID)\"" or (labels.request contains hostPath and
+      (labels.request matches
+      "hostPath[^}]*\"(path|value)\":\"(/(etc|var|var/lib|var/run|run|var/lib/docker|var/lib/rancher|home|usr|sys|dev)?/?\"|[^\"]*(\\.sock\"|//|/\\.[/\"]))"
+      or labels.request matches
+      "hostPath[^}]*\"(path|value)\":\"/(root|proc|boot|s?bin|usr/(local/)?s?bin|dev/(sd|vd|xvd|nvme|mem)|var/spool/cron|(var/)?run/(containerd|crio|k3s))"
+      or labels.request matches
+      "hostPath[^}]*\"(path|value)\":\"/(etc/(kubernetes|rancher|ssh|shadow|passwd|sudoers|cron|systemd|ld\\.so)|var/lib/(kubelet|etcd|containerd|rancher/[^/]*/server))")))
     key: [user.name?]
     examples:
       - lines:
@@ -303,15 +310,16 @@ rules:
         alarms: []
 
   - id: workspace-suspicious-login
-    version: 1
+    version: 2
     title: Google reports a suspicious Workspace login or device
     description: >-
       The login or device differs from what Google expects of the user. Ask the user, and reset the password if it is unknown.
     severity: medium
     attack: [T1078.004]
     where: >-
-      event.dataset in (google.workspace, gcp.audit) and labels.eventName in (suspicious_login, suspicious_login_less_secure_app,
-      suspicious_programmatic_login, DEVICE_COMPROMISED_EVENT, SUSPICIOUS_ACTIVITY_EVENT)
+      event.dataset in (google.workspace, gcp.audit) and (labels.is_suspicious == true or labels.eventName in (suspicious_login,
+      suspicious_login_less_secure_app, suspicious_programmatic_login, DEVICE_COMPROMISED_EVENT, SUSPICIOUS_ACTIVITY_EVENT,
+      risky_sensitive_action_blocked, account_disabled_generic))
     key: [user.name?, destination.user.name?]
     examples:
       - lines:
@@ -319,6 +327,12 @@ rules:
         alarms: ['alice@corp.example']
       - lines:
           - '{"id":{"time":"2026-12-01T10:00:00Z","applicationName":"login"},"actor":{"email":"alice@corp.example"},"events":[{"name":"login_success"}]}'
+        alarms: []
+      - lines:
+          - '{"id":{"time":"2026-12-01T10:00:00Z","applicationName":"login"},"actor":{"email":"alice@corp.example"},"events":[{"name":"login_success","parameters":[{"name":"is_suspicious","boolValue":true}]}]}'
+        alarms: ['alice@corp.example']
+      - lines:
+          - '{"id":{"time":"2026-12-01T10:00:00Z","applicationName":"login"},"actor":{"email":"alice@corp.example"},"events":[{"name":"login_success","parameters":[{"name":"is_suspicious","boolValue":false}]}]}'
         alarms: []
 
   - id: workspace-admin-granted

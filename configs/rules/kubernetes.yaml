@@ -21,19 +21,27 @@ rules:
         alarms: []
 
   - id: kubernetes-privileged-pod
-    version: 1
+    version: 2
     title: Kubernetes pod with access to its node
     description: >-
-      A pod outside kube-system is privileged, shares the process namespace of the node, or mounts its root directory or container socket.
-      Such a pod can take over the node. Check who created it and which image it runs.
+      A pod is privileged, shares the process namespace of the node, or mounts its keys, programs or container socket. Such a pod can
+      take over the node. Check who created it and which image it runs.
     severity: high
     attack: [T1610, T1611]
+    # A request that begins with "[" is a JSON patch. kubernetes-privileged-workload has the same tests.
     where: >-
-      event.dataset == kubernetes.audit and event.code == create and labels.objectRef.resource == pods and event.outcome == success and
-      not labels.objectRef.namespace == kube-system and not user.name == "system:serviceaccount:kube-system:daemon-set-controller" and not
-      user.name starts_with "system:node:" and (labels.privileged == true or labels.hostPID == true or labels.hostPath like ("/",
-      "*.sock") or labels.hostPath__2 like ("/", "*.sock") or labels.hostPath__3 like ("/", "*.sock") or labels.hostPath__4 like ("/",
-      "*.sock") or labels.hostPath__5 like ("/", "*.sock"))
+      event.dataset == kubernetes.audit and event.outcome == success and event.code in (create, update, patch) and
+      labels.objectRef.resource == pods and (not exists labels.automatic or (user.name starts_with "system:serviceaccount:" and
+      user_agent.original like ("kubectl*", "curl*", "wget*", "python*"))) and not url.query matches "(^|&)dryRun=All(&|$)" and
+      (labels.privileged == true or labels.hostPID == true or labels.volumes ends_with "…" or (labels.volumes contains hostPath and
+      (labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"(/(etc|var|var/lib|var/run|run|var/lib/docker|var/lib/rancher|home|usr|sys|dev)?/?\"|[^\"]*(\\.sock\"|//|/\\.[/\"]))"
+      or labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"/(root|proc|boot|s?bin|usr/(local/)?s?bin|dev/(sd|vd|xvd|nvme|mem)|var/spool/cron|(var/)?run/(containerd|crio|k3s))"
+      or labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"/(etc/(kubernetes|rancher|ssh|shadow|passwd|sudoers|cron|systemd|ld\\.so)|var/lib/(kubelet|etcd|containerd|rancher/[^/]*/server))"))
+      or labels.request matches "(privileged|hostPID)(\":|\",\"value\":)true|\"value\":true[^}]*/(privileged|hostPID)\"" or
+      (labels.request starts_with "[" and labels.request contains hostPath))
     key: [user.name?, labels.objectRef.namespace?]
     examples:
       - lines:
@@ -41,21 +49,35 @@ rules:
         alarms: ['alice shop']
       - lines:
           - '{"auditID":"a-1","stage":"ResponseComplete","requestReceivedTimestamp":"2026-12-01T10:00:00Z","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"shop","name":"web-0"},"responseStatus":{"code":201},"requestObject":{"spec":{"containers":[{"securityContext":{"privileged":false}}]}}}'
-          - '{"auditID":"a-1","stage":"ResponseComplete","requestReceivedTimestamp":"2026-12-01T10:00:01Z","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"kube-system","name":"web-0"},"responseStatus":{"code":201},"requestObject":{"spec":{"hostPID":true}}}'
+          - '{"auditID":"a-1","stage":"ResponseComplete","requestReceivedTimestamp":"2026-12-01T10:00:01Z","verb":"create","user":{"username":"system:node:n-1"},"objectRef":{"resource":"pods","namespace":"kube-system","name":"web-0"},"responseStatus":{"code":201},"requestObject":{"spec":{"hostPID":true}}}'
+        alarms: []
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"kube-system"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/a"}},{"hostPath":{"path":"/b"}},{"hostPath":{"path":"/c"}},{"hostPath":{"path":"/d"}},{"hostPath":{"path":"/e"}},{"hostPath":{"path":"/etc/kubernetes/pki"}}]}}}'
+        alarms: ['alice kube-system']
+      - lines:
+          - '{"auditID":"a","verb":"create","user":{"username":"system:serviceaccount:kube-system:default"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/tmp/./x"}}]}}}'
+        alarms: ['system:serviceaccount:kube-system:default shop']
+      - lines:
+          - '{"auditID":"a","verb":"create","user":{"username":"system:serviceaccount:kube-system:job-controller"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/"}}]}},"userAgent":"kubectl/v1.34.3"}'
+        alarms: ['system:serviceaccount:kube-system:job-controller shop']
+      - lines:
+          - '{"auditID":"a","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/var/log"}},{"hostPath":{"path":"/etc/localtime"}},{"hostPath":{"path":"/var/lib/docker/containers"}}]}}}'
+          - '{"auditID":"a","verb":"create","user":{"username":"system:serviceaccount:kube-system:job-controller"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/"}}]}}}'
+          - '{"auditID":"a","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"volumes":[{"hostPath":{"path":"/"}}]}},"requestURI":"/api/v1/namespaces/shop/pods?dryRun=All"}'
         alarms: []
 
   - id: kubernetes-cluster-admin
-    version: 1
+    version: 2
     title: Kubernetes cluster-admin role bound
     description: >-
-      A new binding grants full control of the cluster or of a namespace. Delete it unless it is authorized, and review the activity of
+      A new or changed binding grants full control of the cluster or of a namespace. Delete it unless it is authorized, and review the activity of
       its subjects.
     severity: high
     attack: [T1098.006]
     where: >-
       event.dataset == kubernetes.audit and event.code in (create, update, patch) and event.outcome == success and
-      labels.objectRef.resource in (clusterrolebindings, rolebindings) and labels.role == cluster-admin and not user.name ==
-      "system:apiserver"
+      labels.objectRef.resource in (clusterrolebindings, rolebindings) and (labels.role == cluster-admin or (not exists labels.role and
+      labels.objectRef.name == cluster-admin)) and not user.name == "system:apiserver" and not url.query matches "(^|&)dryRun=All(&|$)"
     key: [user.name?, labels.subject?]
     examples:
       - lines:
@@ -64,6 +86,9 @@ rules:
       - lines:
           - '{"auditID":"a-1","stage":"ResponseComplete","requestReceivedTimestamp":"2026-12-01T10:00:00Z","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"clusterrolebindings"},"responseStatus":{"code":201},"requestObject":{"roleRef":{"name":"view"}}}'
         alarms: []
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"clusterrolebindings"},"responseStatus":{"code":200},"requestObject":{"subjects":[{"name":"eve"}]},"responseObject":{"roleRef":{"name":"cluster-admin"},"subjects":[{"name":"eve"}]}}'
+        alarms: ['alice eve']
 
   - id: kubernetes-permission-probing
     version: 1
@@ -133,20 +158,26 @@ rules:
         alarms: []
 
   - id: kubernetes-privileged-workload
-    version: 1
-    title: Privileged Kubernetes workload created
+    version: 2
+    title: Privileged Kubernetes workload created or changed
     description: >-
       The pods of this workload can take over their nodes. Network, storage and monitoring agents need that; check the image and who
       installed it.
     severity: high
     attack: [T1610, T1611]
     where: >-
-      event.dataset == kubernetes.audit and event.outcome == success and event.code == create
-      and labels.objectRef.resource in (daemonsets, deployments, statefulsets, jobs, cronjobs)
-      and (labels.privileged == true or labels.hostPID == true or labels.hostPath like ("/", "*.sock")
-      or labels.hostPath__2 like ("/", "*.sock") or labels.hostPath__3 like ("/", "*.sock") or labels.hostPath__4 like ("/", "*.sock")
-      or labels.hostPath__5 like ("/", "*.sock"))
-      and not user.name in ("system:serviceaccount:kube-system:cronjob-controller", "eks:addon-manager", aksService)
+      event.dataset == kubernetes.audit and event.outcome == success and event.code in (create, update, patch) and
+      labels.objectRef.resource in (daemonsets, deployments, replicasets, replicationcontrollers, statefulsets, jobs, cronjobs,
+      persistentvolumes) and (not exists labels.automatic or (user.name starts_with "system:serviceaccount:" and user_agent.original
+      like ("kubectl*", "curl*", "wget*", "python*"))) and not url.query matches "(^|&)dryRun=All(&|$)" and (labels.privileged == true
+      or labels.hostPID == true or labels.volumes ends_with "…" or (labels.volumes contains hostPath and (labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"(/(etc|var|var/lib|var/run|run|var/lib/docker|var/lib/rancher|home|usr|sys|dev)?/?\"|[^\"]*(\\.sock\"|//|/\\.[/\"]))"
+      or labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"/(root|proc|boot|s?bin|usr/(local/)?s?bin|dev/(sd|vd|xvd|nvme|mem)|var/spool/cron|(var/)?run/(containerd|crio|k3s))"
+      or labels.volumes matches
+      "hostPath[^}]*\"(path|value)\":\"/(etc/(kubernetes|rancher|ssh|shadow|passwd|sudoers|cron|systemd|ld\\.so)|var/lib/(kubelet|etcd|containerd|rancher/[^/]*/server))"))
+      or labels.request matches "(privileged|hostPID)(\":|\",\"value\":)true|\"value\":true[^}]*/(privileged|hostPID)\"" or
+      (labels.request starts_with "[" and labels.request contains hostPath))
     key: [user.name?, labels.objectRef.namespace?]
     examples:
       - lines:
@@ -159,6 +190,12 @@ rules:
         alarms: ['alice']
       - lines:
           - '{"auditID":"a","stage":"ResponseComplete","verb":"create","user":{"username":"alice"},"sourceIPs":["203.0.113.9"],"objectRef":{"resource":"daemonsets"},"responseStatus":{"code":200},"requestObject":{"spec":{"template":{"spec":{"containers":[{"securityContext":{"privileged":false}}]}}}}}'
+        alarms: []
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"deployments","namespace":"shop"},"responseStatus":{"code":200},"requestObject":[{"op":"add","path":"/spec/template/spec/hostPID","value":true}]}'
+        alarms: ['alice shop']
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"deployments","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"replicas":2}}}'
         alarms: []
 
   - id: kubernetes-events-deleted
@@ -182,7 +219,7 @@ rules:
         alarms: []
 
   - id: kubernetes-role-allows-escalation
-    version: 1
+    version: 2
     title: Kubernetes role with wildcard or escalation rights
     description: >-
       Holders of the role can do anything with its resources, or grant themselves more. Check who is bound to it, and narrow it.
@@ -190,8 +227,8 @@ rules:
     attack: [T1098.006]
     where: >-
       event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and
-      labels.objectRef.resource in (roles, clusterroles) and not user.name like ("system:kube-*", "system:node:*", "system:apiserver",
-      "system:serviceaccount:kube-system:*", "eks:*", aksService) and labels.rules matches
+      labels.objectRef.resource in (roles, clusterroles) and (not exists labels.automatic or (user.name starts_with
+      "system:serviceaccount:" and user_agent.original like ("kubectl*", "curl*", "wget*", "python*"))) and labels.rules matches
       "\"verbs\":\\[[^\\]]*\"(\\*|escalate|bind|impersonate)\"|\"(nodes/proxy|pods/exec)\""
     key: [user.name?]
     examples:
@@ -203,7 +240,7 @@ rules:
         alarms: []
 
   - id: kubernetes-role-for-everyone
-    version: 1
+    version: 2
     title: Kubernetes role bound to anonymous or all users
     description: >-
       Anyone who reaches the API server, or has any account, gets the role. Delete the binding, and review the requests that it allowed.
@@ -211,10 +248,9 @@ rules:
     attack: [T1098.006, T1133]
     where: >-
       event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and
-      labels.objectRef.resource in (rolebindings, clusterrolebindings) and not user.name like ("system:kube-*", "system:node:*",
-      "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*", aksService) and (labels.subject in ("system:anonymous",
-      "system:unauthenticated", "system:authenticated") or labels.subject__2 in ("system:anonymous", "system:unauthenticated",
-      "system:authenticated") or labels.subject__3 in ("system:anonymous", "system:unauthenticated", "system:authenticated"))
+      labels.objectRef.resource in (rolebindings, clusterrolebindings) and (not exists labels.automatic or (user.name starts_with
+      "system:serviceaccount:" and user_agent.original like ("kubectl*", "curl*", "wget*", "python*"))) and labels.subjects matches
+      "\"system:(anonymous|unauthenticated|authenticated|serviceaccounts)\""
     key: [user.name?]
     examples:
       - lines:
@@ -225,7 +261,7 @@ rules:
         alarms: []
 
   - id: kubernetes-credential-issued
-    version: 1
+    version: 2
     title: Kubernetes token or client certificate issued by hand
     description: >-
       The credential works from anywhere, and a certificate cannot be revoked. Confirm who received it, and check the rights of its
@@ -233,11 +269,11 @@ rules:
     severity: medium
     attack: [T1528, T1098.001]
     where: >-
-      event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and not user.name like
-      ("system:kube-*", "system:node:*", "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*", aksService) and
-      ((labels.objectRef.resource == serviceaccounts and labels.objectRef.subresource == token and user_agent.original like ("kubectl*",
-      "curl*", "wget*", "python*")) or (labels.objectRef.resource == certificatesigningrequests and labels.objectRef.subresource ==
-      approval))
+      event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and (not exists
+      labels.automatic or (user.name starts_with "system:serviceaccount:" and user_agent.original like ("kubectl*", "curl*", "wget*",
+      "python*"))) and ((labels.objectRef.resource == serviceaccounts and labels.objectRef.subresource == token and user_agent.original
+      like ("kubectl*", "curl*", "wget*", "python*")) or (labels.objectRef.resource == certificatesigningrequests and
+      labels.objectRef.subresource == approval))
     key: [user.name?]
     examples:
       - lines:
@@ -248,17 +284,19 @@ rules:
         alarms: []
 
   - id: kubernetes-webhook-changed
-    version: 1
-    title: Kubernetes admission webhook added or removed
+    version: 2
+    title: Kubernetes admission webhook added, changed or removed
     description: >-
       A webhook can read and change every new object, and removing one ends its checks. Confirm that it belongs to software that you
       installed.
     severity: low
     attack: [T1546, T1685]
     where: >-
-      event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, delete) and labels.objectRef.resource in
-      (mutatingwebhookconfigurations, validatingwebhookconfigurations, validatingadmissionpolicybindings) and not user.name like
-      ("system:kube-*", "system:node:*", "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*", aksService)
+      event.dataset == kubernetes.audit and not tags has same_attempt and (event.code in (create, delete, deletecollection) or
+      (event.code in (update, patch) and (not user.name starts_with "system:" or user_agent.original like ("kubectl*", "curl*", "wget*",
+      "python*")))) and labels.objectRef.resource in (mutatingwebhookconfigurations, validatingwebhookconfigurations,
+      validatingadmissionpolicybindings) and (not exists labels.automatic or (user.name starts_with "system:serviceaccount:" and
+      user_agent.original like ("kubectl*", "curl*", "wget*", "python*")))
     key: [user.name?]
     examples:
       - lines:
@@ -267,9 +305,15 @@ rules:
       - lines:
           - '{"auditID":"a","verb":"list","user":{"username":"alice"},"objectRef":{"resource":"mutatingwebhookconfigurations"}}'
         alarms: []
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"validatingwebhookconfigurations"},"responseStatus":{"code":200},"requestObject":{}}'
+        alarms: ['alice']
+      - lines:
+          - '{"auditID":"a","verb":"update","user":{"username":"system:serviceaccount:certs:injector"},"objectRef":{"resource":"validatingwebhookconfigurations"},"responseStatus":{"code":200},"requestObject":{}}'
+        alarms: []
 
   - id: kubernetes-node-reached
-    version: 1
+    version: 2
     title: Kubernetes node or pod reached through the API server
     description: >-
       The node proxy runs commands in any pod without an audit record, and a debug container or forwarded port bypasses network policies.
@@ -277,8 +321,8 @@ rules:
     severity: medium
     attack: [T1609, T1611]
     where: >-
-      event.dataset == kubernetes.audit and not user.name like ("system:kube-*", "system:node:*", "system:apiserver",
-      "system:serviceaccount:kube-system:*", "eks:*", aksService) and ((labels.objectRef.resource == nodes and
+      event.dataset == kubernetes.audit and (not exists labels.automatic or (user.name starts_with "system:serviceaccount:" and
+      user_agent.original like ("kubectl*", "curl*", "wget*", "python*"))) and ((labels.objectRef.resource == nodes and
       labels.objectRef.subresource == proxy and not url.path like ("*/metrics*", "*/stats*", "*/healthz*", "*/configz")) or
       (labels.objectRef.resource == pods and labels.objectRef.subresource in (ephemeralcontainers, portforward)))
     key: [user.name?]
@@ -291,18 +335,17 @@ rules:
         alarms: []
 
   - id: kubernetes-workload-persists
-    version: 1
-    title: Kubernetes cron job, daemon set or system workload created by hand
+    version: 2
+    title: Kubernetes cron job, daemon set or system workload written by hand
     description: >-
       It starts again by itself, runs on every node, or hides among the components of the cluster. Check its image and command.
     severity: low
     attack: [T1053.007, T1610]
     where: >-
-      event.dataset == kubernetes.audit and not tags has same_attempt and event.code == create and not exists labels.objectRef.subresource
-      and not user.name like ("system:kube-*", "system:node:*", "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*",
-      aksService) and (not user.name starts_with "system:" or user_agent.original like ("kubectl*", "curl*", "wget*", "python*")) and
-      (labels.objectRef.resource in (cronjobs, daemonsets) or (labels.objectRef.resource in (pods, deployments, jobs, serviceaccounts) and
-      labels.objectRef.namespace in (kube-system, kube-public)))
+      event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and not exists
+      labels.objectRef.subresource and not exists labels.automatic and (not user.name starts_with "system:" or user_agent.original like
+      ("kubectl*", "curl*", "wget*", "python*")) and (labels.objectRef.resource in (cronjobs, daemonsets) or (labels.objectRef.resource
+      in (pods, deployments, jobs, serviceaccounts) and labels.objectRef.namespace in (kube-system, kube-public)))
     key: [user.name?]
     examples:
       - lines:
@@ -313,7 +356,7 @@ rules:
         alarms: []
 
   - id: kubernetes-node-network-used
-    version: 1
+    version: 2
     title: Kubernetes pod or service on the network of its node
     description: >-
       The pod shares the network of its node or has dangerous capabilities, or a service opens a port on every node. Confirm that the
@@ -321,10 +364,11 @@ rules:
     severity: low
     attack: [T1611, T1133]
     where: >-
-      event.dataset == kubernetes.audit and not tags has same_attempt and event.code == create and not user.name like ("system:kube-*",
-      "system:node:*", "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*", aksService) and ((labels.objectRef.resource ==
-      pods and (labels.hostNetwork == true or labels.capabilities in (ALL, SYS_ADMIN, SYS_MODULE, SYS_PTRACE, DAC_READ_SEARCH))) or
-      (labels.objectRef.resource == services and labels.service_type == NodePort))
+      event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (create, update, patch) and (not exists
+      labels.automatic or (user.name starts_with "system:serviceaccount:" and user_agent.original like ("kubectl*", "curl*", "wget*",
+      "python*"))) and (labels.hostNetwork == true or labels.request matches "(hostNetwork|hostIPC)(\":|\",\"value\":)true" or
+      labels.request matches "(\"add\":|/add[^:]*:)(\\[[^\\]]*)?\"(CAP_)?(ALL|SYS_ADMIN|SYS_MODULE|SYS_PTRACE|DAC_READ_SEARCH)\"" or
+      (labels.objectRef.resource == services and labels.request contains "\"NodePort\""))
     key: [user.name?]
     examples:
       - lines:
@@ -332,6 +376,15 @@ rules:
         alarms: ['alice']
       - lines:
           - '{"auditID":"a","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"services"},"requestObject":{"spec":{"type":"ClusterIP"}}}'
+        alarms: []
+      - lines:
+          - '{"auditID":"a","verb":"patch","user":{"username":"alice"},"objectRef":{"resource":"services","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"spec":{"type":"NodePort"}}}'
+        alarms: ['alice']
+      - lines:
+          - '{"auditID":"a","verb":"update","user":{"username":"alice"},"objectRef":{"resource":"deployments","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"capabilities":{"add":["CHOWN","SYS_ADMIN"]}}}'
+        alarms: ['alice']
+      - lines:
+          - '{"auditID":"a","verb":"create","user":{"username":"alice"},"objectRef":{"resource":"pods","namespace":"shop"},"responseStatus":{"code":200},"requestObject":{"capabilities":{"add":["CHOWN"],"drop":["ALL"]}}}'
         alarms: []
 
   - id: kubernetes-token-used-by-hand
@@ -356,7 +409,7 @@ rules:
         alarms: []
 
   - id: kubernetes-workloads-deleted
-    version: 1
+    version: 2
     title: Many Kubernetes workloads or volumes deleted
     description: >-
       One account deleted ten or more workloads, volumes or namespaces within minutes. Confirm the cleanup, or revoke its credentials at
@@ -366,8 +419,8 @@ rules:
     where: >-
       event.dataset == kubernetes.audit and not tags has same_attempt and event.code in (delete, deletecollection) and
       labels.objectRef.resource in (namespaces, nodes, deployments, statefulsets, daemonsets, persistentvolumes, persistentvolumeclaims)
-      and not user.name like ("system:kube-*", "system:node:*", "system:apiserver", "system:serviceaccount:kube-system:*", "eks:*",
-      aksService)
+      and (not exists labels.automatic or (user.name starts_with "system:serviceaccount:" and user_agent.original like ("kubectl*",
+      "curl*", "wget*", "python*")))
     key: [user.name?]
     threshold: 10
     window_seconds: 600

@@ -1,7 +1,7 @@
 # The Okta System Log.
 rules:
   - id: okta-attack-reported
-    version: 1
+    version: 2
     title: Okta or a user reports an attack
     description: >-
       A user disowned an activity, or Okta found a breached password, a reused token or a phishing site. Clear the sessions of the user,
@@ -10,8 +10,8 @@ rules:
     attack: [T1078.004, T1566]
     where: >-
       event.dataset == okta.system and (event.code in (user.account.report_suspicious_activity_by_enduser,
-      security.breached_credential.detected, app.oauth2.token.detect_reuse, app.oauth2.as.token.detect_reuse) or event.reason like
-      "*declined phishing attempt*")
+      security.breached_credential.detected, app.oauth2.token.detect_reuse, app.oauth2.as.token.detect_reuse) or (event.code ==
+      user.risk.detect and labels.debugData contains "level=HIGH") or event.reason like "*declined phishing attempt*")
     key: [user.name?]
     examples:
       - lines:
@@ -20,19 +20,23 @@ rules:
       - lines:
           - '{"published":"2026-12-01T10:00:00Z","eventType":"user.account.update_profile","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"SUCCESS"}}'
         alarms: []
+      - lines:
+          - '{"published":"2026-12-01T10:00:00Z","eventType":"user.risk.detect","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"SUCCESS"},"debugContext":{"debugData":{"risk":"{previousLevel=LOW, level=HIGH}"}}}'
+        alarms: ['alice@corp.example']
+      - lines:
+          - '{"published":"2026-12-01T10:00:00Z","eventType":"user.risk.detect","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"SUCCESS"},"debugContext":{"debugData":{"risk":"{previousLevel=HIGH, level=LOW}"}}}'
+        alarms: []
 
   - id: okta-threat-detected
-    version: 1
+    version: 2
     title: Okta detects password attacks or locks an account
     description: >-
       ThreatInsight flagged the source, or an account reached its limit of failures. Check whether a login from the same address
       succeeded.
     severity: low
     attack: [T1110]
-    where: >-
-      event.dataset == okta.system and event.code in (security.threat.detected, security.attack.start, user.account.lock,
-      user.account.lock.limit)
-    key: [user.name?]
+    where: event.dataset == okta.system and event.code in (security.threat.detected, user.account.lock, user.account.lock.limit)
+    key: [user.name?, source.ip?]
     close_seconds: 86400
     examples:
       - lines:
@@ -191,4 +195,29 @@ rules:
         alarms: ['alice@corp.example']
       - lines:
           - '{"published":"2026-12-01T10:00:00Z","eventType":"application.lifecycle.activate","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"SUCCESS"}}'
+        alarms: []
+
+  - id: okta-risk-detected
+    version: 1
+    title: Okta reports an attack on the organization, or a risky account
+    description: >-
+      ThreatInsight rates a request as a serious threat or let it pass, or the risk of an account has risen. Check which logins from the
+      address succeeded.
+    severity: medium
+    attack: [T1110, T1078.004]
+    where: >-
+      event.dataset == okta.system and (event.code == security.attack.start or (event.code == user.risk.detect and labels.debugData
+      contains "level=MEDIUM") or (event.code == security.threat.detected and (not event.outcome == failure or
+      labels.debugContext.debugData.threatDetections contains HIGH)))
+    key: [user.name?, source.ip?]
+    close_seconds: 86400
+    examples:
+      - lines:
+          - '{"published":"2026-12-01T10:00:00Z","eventType":"security.threat.detected","actor":{"alternateId":"unknown"},"outcome":{"result":"ALLOW"},"client":{"ipAddress":"203.0.113.9"}}'
+        alarms: ['203.0.113.9']
+      - lines:
+          - '{"published":"2026-12-01T10:00:00Z","eventType":"user.risk.detect","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"SUCCESS"},"debugContext":{"debugData":{"risk":"{level=MEDIUM}"}}}'
+        alarms: ['alice@corp.example']
+      - lines:
+          - '{"published":"2026-12-01T10:00:00Z","eventType":"security.threat.detected","actor":{"alternateId":"alice@corp.example"},"outcome":{"result":"DENY"}}'
         alarms: []

@@ -104,9 +104,9 @@ transformations:
           Status: [labels.result, event.reason]
           ResultReason: event.reason
           failure_status_reason: event.reason
-          InitiatedBy: user.name
+          InitiatedBy: [user.name, labels.actor]
           Initiatied.By: user.name
-          properties.initiatedBy: user.name
+          properties.initiatedBy: [user.name, labels.actor]
           TargetResources: labels.targetResources
           properties.targetResources: labels.targetResources
           targetResources.type:
@@ -223,7 +223,7 @@ transformations:
         mapping:
           Operation: event.code
           Workload: service.name
-          UserId: user.name
+          UserId: [user.name, labels.UserId]
           UserKey: user.id
           OrganizationId: labels.account
           ClientIP: source.ip
