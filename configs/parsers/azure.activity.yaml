@@ -107,3 +107,5 @@ examples:
     fields: {labels.body: '{"allowBlobPublicAccess":true}'}
   - line: '{"category":{"value":"Security"},"eventName":{"value":"Odd program run"},"eventTimestamp":"2026-12-01T10:00:03Z","operationName":{"value":"Microsoft.Security/locations/alerts/activate/action"},"properties":{"severity":"High","compromisedEntity":"vm-1"}}'
     fields: {event.action: alert, rule.name: Odd program run, labels.alert_severity: high, host.name: vm-1}
+  - line: '{"time":"2026-12-01T10:00:04Z","category":"Security","operationName":"Microsoft.Security/locations/alerts/activate/action","resourceId":"/subscriptions/s-1","properties":{"eventName":"Odd login","eventProperties":{"severity":"Medium"}}}'
+    fields: {event.action: alert, rule.name: Odd login, labels.alert_severity: medium, host.name: ''}

@@ -515,8 +515,9 @@ rules:
     attack: [T1098.003]
     where: >-
       event.dataset in (azure.audit, m365.audit) and not event.outcome == failure and (event.action == role_granted or event.code in
-      (New-RoleGroup, Add-ManagementRoleEntry, CaseMemberAdded, "Add app role assignment to service principal.",
-      "Add app role assignment to service principal")) and not labels.automatic == true and not labels.role like "*admin*"
+      (New-RoleGroup, Add-ManagementRoleEntry, CaseMemberAdded, "Add app role assignment grant to user.",
+      "Add app role assignment to service principal.", "Add app role assignment to service principal")) and not labels.automatic == true
+      and not labels.role like "*admin*"
     key: [user.name?]
     close_seconds: 86400
     examples:
@@ -634,8 +635,8 @@ rules:
     where: event.dataset in (azure.signin, m365.audit) and event.action == login
     key: [user.name, source.ip]
     distinct: user_agent.original
-    threshold: 6
-    window_seconds: 120
+    threshold: 5
+    window_seconds: 60
     examples:
       - lines:
           - repeat: 6
@@ -644,6 +645,30 @@ rules:
       - lines:
           - repeat: 6
             line: '{"CreationTime":"2026-12-01T10:00:00","Operation":"UserLoginFailed","Workload":"AzureActiveDirectory","UserId":"alice@corp.example","ErrorNumber":"50076","ExtendedProperties":[{"Name":"UserAgent","Value":"Client"}],"ClientIP":"203.0.113.9"}'
+        alarms: []
+
+  - id: entra-distributed-guessing
+    version: 1
+    title: Wrong passwords at Entra ID from many addresses
+    description: >-
+      Twenty addresses sent wrong passwords within five minutes, as when a botnet sprays. In a large organization, raise the threshold.
+    severity: low
+    attack: [T1110.003, T1110.004]
+    where: >-
+      event.dataset in (azure.signin, m365.audit) and event.action == login and event.outcome == failure and not tags has same_attempt
+    key: [event.dataset]
+    distinct: source.ip
+    threshold: 20
+    window_seconds: 300
+    close_seconds: 86400
+    examples:
+      - lines:
+          - repeat: 20
+            line: '{"CreationTime":"2026-12-01T10:00:00","Operation":"UserLoginFailed","Workload":"AzureActiveDirectory","UserId":"alice@corp.example","ErrorNumber":"50126","ClientIP":"203.0.113.{n}"}'
+        alarms: ['m365.audit']
+      - lines:
+          - repeat: 20
+            line: '{"CreationTime":"2026-12-01T10:00:00","Operation":"UserLoginFailed","Workload":"AzureActiveDirectory","UserId":"alice@corp.example","ErrorNumber":"50126","ClientIP":"203.0.113.9"}'
         alarms: []
 
   - id: m365-session-moved

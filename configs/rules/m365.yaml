@@ -73,11 +73,11 @@ rules:
     where: >-
       event.dataset == m365.audit and not event.outcome == failure and not labels.automatic == true and (event.code in
       (Add-MailboxPermission, Add-RecipientPermission) or (event.code == Set-Mailbox and labels.Parameters contains GrantSendOnBehalfTo)
-      or (event.code == New-ManagementRoleAssignment and labels.Parameters like ("*Impersonation*", "*Import Export*")) or (event.code
-      in (Add-MailboxFolderPermission, Set-MailboxFolderPermission) and not labels.Parameters like ("*Calendar*", "*Kalender*",
-      "*Calendrier*", "*Agenda*", "*\"AvailabilityOnly*", "*\"LimitedDetails*", "*\"None\"*")) or (event.code in (AddFolderPermissions,
-      ModifyFolderPermissions) and labels.Item.ParentFolder.MemberRights contains ReadAny and not labels.Item.ParentFolder.MemberRights
-      contains FreeBusy and not labels.Item.ParentFolder.Name like "Calendar*"))
+      or (event.code in (New-ManagementRoleAssignment, New-RoleGroup, New-ManagementRole) and labels.Parameters like ("*Impersonation*",
+      "*Import Export*")) or (event.code in (Add-MailboxFolderPermission, Set-MailboxFolderPermission) and not labels.Parameters like
+      ("*Calendar*", "*Kalender*", "*Calendrier*", "*Agenda*", "*\"AvailabilityOnly*", "*\"LimitedDetails*", "*\"None\"*")) or
+      (event.code in (AddFolderPermissions, ModifyFolderPermissions) and labels.Item.ParentFolder.MemberRights contains ReadAny and not
+      labels.Item.ParentFolder.MemberRights contains FreeBusy and not labels.Item.ParentFolder.Name like "Calendar*"))
     key: [user.name?]
     examples:
       - lines:
@@ -86,6 +86,9 @@ rules:
       - lines:
           - '{"CreationTime":"2026-12-01T10:00:00","Operation":"Add-MailboxFolderPermission","Workload":"Exchange","UserId":"alice@corp.example","Parameters":[{"Name":"Identity","Value":"bob:Calendar"}]}'
         alarms: []
+      - lines:
+          - '{"CreationTime":"2026-12-01T10:00:00","Operation":"New-RoleGroup","Workload":"Exchange","UserId":"alice@corp.example","Parameters":[{"Name":"Roles","Value":"ApplicationImpersonation"}]}'
+        alarms: ['alice@corp.example']
       - lines:
           - '{"CreationTime":"2026-12-01T10:00:00","Operation":"ModifyFolderPermissions","Workload":"Exchange","UserId":"alice@corp.example","Item":{"ParentFolder":{"Name":"Inbox","MemberUpn":"Everyone","MemberRights":"ReadAny, Visible"}}}'
         alarms: ['alice@corp.example']
@@ -182,7 +185,7 @@ rules:
     where: >-
       event.dataset == m365.audit and not event.outcome == failure and event.code in (SearchStarted, SearchExported,
       SearchExportDownloaded, New-ComplianceSearch, New-ComplianceSearchAction, New-MailboxExportRequest, New-MailboxSearch,
-      Search-Mailbox, Start-ComplianceSearch, SearchPreviewed, PreviewItemDownloaded, AdminMailAccess,
+      Search-Mailbox, Start-ComplianceSearch, SearchCreated, SearchPreviewed, PreviewItemDownloaded, AdminMailAccess,
       PurviewSearchStatisticsJobSubmitted, PurviewSearchSampleJobSubmitted, PurviewSearchExportJobSubmitted,
       ReviewSetExportJobSubmitted)
     key: [user.name?]
@@ -469,6 +472,26 @@ rules:
             line: '{"CreationTime":"2026-12-01T10:00:00","Operation":"MailItemsAccessed","Workload":"Exchange","UserId":"alice@corp.example","ClientAppId":"app-1","ClientIPAddress":"203.0.113.9","ClientInfoString":"Client=OWA","MailboxOwnerUPN":"u{n}"}'
         alarms: []
 
+  - id: m365-application-reads-mail
+    version: 1
+    title: Application reads mail through Graph or EWS
+    description: >-
+      The alarm stays open while the application keeps reading, so a new one means a new application. Confirm who consented to it.
+    severity: low
+    attack: [T1114.002, T1550.001]
+    where: >-
+      event.dataset == m365.audit and not event.outcome == failure and not labels.automatic == true and event.code == MailItemsAccessed
+      and (labels.AppId == "00000003-0000-0000-c000-000000000000" or user_agent.original like "Client=WebServices;ExchangeWebServices*")
+    key: [labels.ClientAppId]
+    close_seconds: 2592000
+    examples:
+      - lines:
+          - '{"CreationTime":"2026-12-01T10:00:00","Operation":"MailItemsAccessed","Workload":"Exchange","UserId":"alice@corp.example","ClientAppId":"app-1","ClientIPAddress":"203.0.113.9","ClientInfoString":"Client=WebServices;ExchangeWebServicesProxy","MailboxOwnerUPN":"u"}'
+        alarms: ['app-1']
+      - lines:
+          - '{"CreationTime":"2026-12-01T10:00:00","Operation":"MailItemsAccessed","Workload":"Exchange","UserId":"alice@corp.example","ClientAppId":"app-1","ClientIPAddress":"203.0.113.9","ClientInfoString":"Client=OWA","MailboxOwnerUPN":"u"}'
+        alarms: []
+
   - id: m365-files-read
     version: 1
     title: Many files opened or synchronized from SharePoint or OneDrive
@@ -592,8 +615,9 @@ rules:
     attack: [T1566.001, T1566.002]
     where: >-
       event.dataset == m365.audit and ((event.code == TIMailData and labels.DeliveryAction == Delivered and labels.Verdict like
-      ("*phish*", "*malware*")) or event.code == TIUrlClickData or (event.action == alert and rule.name like ("*phish*",
-      "*malicious URL*", "*after delivery*", "*Email reported*") and not rule.name like "*junk*"))
+      ("*phish*", "*malware*")) or event.code == TIUrlClickData or (event.code in (AdminSubmission, UserSubmission) and
+      labels.RescanVerdict like ("*phish*", "*malware*")) or (event.action == alert and rule.name like ("*phish*", "*malicious URL*",
+      "*after delivery*", "*Email reported*") and not rule.name like "*junk*"))
     key: [user.name?]
     close_seconds: 86400
     examples:
