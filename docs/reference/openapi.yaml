@@ -7810,7 +7810,7 @@ components:
       properties:
         kind:
           type: string
-          description: '`estimate`, `omitted` or `order`.'
+          description: '`estimate`, `omitted`, `order` or `lookup`.'
         text:
           type: string
           description: A sentence with the column and its error, or with what was left out.

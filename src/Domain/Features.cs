@@ -325,9 +325,11 @@ public enum Feature
     ScanLogins,
 
     /// <summary>Stages have exact percentiles and empty intervals, compare times with numbers, and skip rows that lack a value.</summary>
+    /// <remarks>Lookups compare keys as filters do.</remarks>
     ExactStages,
 
     /// <summary>Rules, schedules and searches use when an event happened, in whatever order events arrive. Alarms can be late.</summary>
+    /// <remarks>Rules count the names of Windows in any case, steps can have windows, and a run with too many keys has alarms.</remarks>
     EventTimes,
 
     /// <summary>Edges send their small batches together, which rules that count by arrival could not put in order.</summary>

@@ -153,3 +153,10 @@
       find: 'if (lost.Count == 0) continue;'
       replace: 'if (lost.Count < 1_000) continue;'
   test: TableTests.A_table_keeps_the_columns_that_a_rule_reads
+
+- name: The largest network of a table wins
+  patches:
+    - file: src/Query/Tables/TableKeys.cs
+      find: 'Distinct().Order()'
+      replace: 'Distinct().OrderDescending()'
+  test: LookupKeyTests.A_value_finds_the_best_key_that_a_filter_matches

@@ -68,7 +68,7 @@ internal static partial class MeaningReview
         ];
         if (ids.Count == 0) yield break;
         yield return "These scheduled searches may give other rows, because \"by\" and != in stages skip missing values, timechart has "
-            + $"empty intervals, and percentiles are exact: {string.Join(", ", ids)}";
+            + $"empty intervals, lookups compare as filters do, and percentiles are exact: {string.Join(", ", ids)}";
     }
 
     /// <summary>Returns the lines for the central configurations, whose meaning does not follow the level.</summary>
@@ -91,7 +91,7 @@ internal static partial class MeaningReview
     private static ILookup<string, RuleDefinition> BuiltIn() => new[] { ShippedRules.Text, ShippedRules.Released[0] }
         .SelectMany(text => RuleFile.Parse("rules", text, new())!.Rules).Select(rule => rule.Definition).ToLookup(rule => rule.Id);
 
-    [GeneratedRegex(@"!=|\b(by|timechart|median|\w*perc\w*|p\d+)\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"!=|\b(by|lookup|timechart|median|\w*perc\w*|p\d+)\b", RegexOptions.IgnoreCase)]
     private static partial Regex ChangedStages();
 
     private static string[] ConditionsOf(RuleDefinition rule) =>

@@ -15,7 +15,7 @@ internal sealed partial class TableImport
     private readonly TableCsv _csv;
     private readonly int[] _columns; // The indexes of the named columns, the key first.
     private readonly List<string[]> _rows = [];
-    private readonly OrderedDictionary<string, List<int>> _linesOfKeys = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<(string? Network, string? Text), (string Key, List<int> Lines)> _linesOfKeys = [];
     private readonly List<string> _errors = [];
     private readonly List<string> _notes = [];
 
@@ -31,6 +31,7 @@ internal sealed partial class TableImport
         if (_csv.TitleRows > 0) _notes.Add($"The header is on line {_csv.Header.Line}. The lines above it were left out.");
         if (_columns.Length == 1) _notes.Add("The file has no column besides the key, so lookup adds nothing.");
         ReadRows();
+        NoteDoubtfulKeys();
         for (var column = 1; column < _columns.Length; column++) ReadFormattedNumbers(column);
         Table = LookupTable.Create(name, [.. _columns.Select(NameOf)], _rows);
     }
@@ -52,6 +53,10 @@ internal sealed partial class TableImport
     [GeneratedRegex(@"\A-?[1-9][0-9]{0,2}\.[0-9]{3}\z")]
     private static partial Regex WithThousandsPoint();
 
+    // A range, a mask, or a prefix that is too long.
+    [GeneratedRegex(@"\A([0-9]+(\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*)(\s*/\s*|\s*-\s*|\s+)[0-9][0-9A-Fa-f.:]*\z")]
+    private static partial Regex AddressesAsText();
+
     // A header can wrap in its cell.
     private string NameOf(int index) => _csv.Header.Cells[index].Replace('\n', ' ');
 
@@ -65,7 +70,7 @@ internal sealed partial class TableImport
             else Add(row);
         }
 
-        foreach (var (key, lines) in _linesOfKeys.Where(one => one.Value.Count > 1))
+        foreach (var (key, lines) in _linesOfKeys.Values.Where(one => one.Lines.Count > 1))
         {
             var shown = string.Join(", ", lines.Take(LinesShown)) + (lines.Count > LinesShown ? ", ..." : "");
             _errors.Add($"duplicate key {TableCsv.Quoted(key)} on lines {shown}");
@@ -97,8 +102,21 @@ internal sealed partial class TableImport
         if (row.Cells.Length <= _columns.Max()) NoteOnce("Some rows have fewer columns than the header. Check that the file is complete.");
         var cells = Array.ConvertAll(_columns, index => row.Cells.ElementAtOrDefault(index) ?? "");
         _rows.Add(cells);
-        _linesOfKeys.TryAdd(cells[0], []);
-        _linesOfKeys[cells[0]].Add(row.Line);
+        var network = LookupTable.NetworkOf(cells[0]);
+        var meaning = (network, network is null ? cells[0] : null);
+        _linesOfKeys.TryAdd(meaning, (cells[0], []));
+        _linesOfKeys[meaning].Lines.Add(row.Line);
+    }
+
+    private void NoteDoubtfulKeys()
+    {
+        var texts = _linesOfKeys.Keys.Select(key => key.Text).OfType<string>().ToList();
+        if (texts.GroupBy(LookupTable.LooseFormOf).FirstOrDefault(same => same.Count() > 1)?.ToList() is [var one, var other, ..])
+            _notes.Add($"One value can match both {TableCsv.Quoted(one)} and {TableCsv.Quoted(other)}. The row in its own spelling wins.");
+        if (texts.Find(key => key.Contains('*', StringComparison.Ordinal)) is { } pattern)
+            _notes.Add($"Keys such as {TableCsv.Quoted(pattern)} match only a literal asterisk. A table has no wildcards.");
+        if (texts.Find(AddressesAsText().IsMatch) is { } range)
+            _notes.Add($"Keys such as {TableCsv.Quoted(range)} are text, and match no address. Write networks like 192.0.2.0/24.");
     }
 
     private void NoteOnce(string note)

@@ -6,7 +6,7 @@ namespace Massif.Contracts;
 public sealed record SearchColumn(string Name, string Role);
 
 /// <summary>A reason why a result is not exact.</summary>
-/// <param name="Kind"><c>estimate</c>, <c>omitted</c> or <c>order</c>.</param>
+/// <param name="Kind"><c>estimate</c>, <c>omitted</c>, <c>order</c> or <c>lookup</c>.</param>
 /// <param name="Text">A sentence with the column and its error, or with what was left out.</param>
 public sealed record SearchNote(string Kind, string Text);
 

@@ -229,6 +229,14 @@ internal sealed class IsValue : TextTest
         ExactNumber.Parse(value, out _) != NumberForm.None || IsBoolean(Encoding.UTF8.GetBytes(value))
         || TokenValues.TryNetwork(value, out _);
 
+    /// <summary>Returns the shortest form of the number that an unquoted value stands for; null if it is only text.</summary>
+    public static string? NumberOfLiteral(string value) =>
+        Encoding.UTF8.GetBytes(value) is var text && TryReadNumber(text, out var number) && !IsIdentifier(text) ? number.ToString() : null;
+
+    /// <summary>Returns the same for the text of a label.</summary>
+    public static string? NumberOfValue(string text) =>
+        text is [<= '9', ..] && TryReadNumber(WithoutPadding(Encoding.UTF8.GetBytes(text)), out var number) ? number.ToString() : null;
+
     public override bool Holds(ReadOnlySpan<byte> text)
     {
         if (_texts.Holds(text) || (_ipv4 is not null && text.StartsWith("::ffff:"u8) && _ipv4.Holds(text[7..]))) return true;

@@ -8,14 +8,16 @@ namespace Massif.Query;
 /// <summary>In the events of Windows, names and paths are equal in any letter case, and a computer's name equals its DNS name.</summary>
 internal static class WindowsNames
 {
-    private static readonly Condition IsOfWindows = new TextStartsWith(EventField.Dataset, "windows."u8.ToArray());
     private static readonly string[] LabelEndings = ["name", "user", "domain", "image", "path", "executable", "registry_key"];
+
+    /// <summary>Gets the test for an event of Windows.</summary>
+    public static Condition IsOfWindows { get; } = new TextStartsWith(EventField.Dataset, "windows."u8.ToArray());
 
     /// <summary>Returns the test for the other spellings of some values; null if the field holds no names.</summary>
     public static Condition? Equal(ConditionField place, List<Token> values)
     {
-        var isHost = place is { IsLabel: false, Field: EventField.Host or EventField.SourceHost or EventField.DestinationHost };
-        Predicate<string> hasCases = isHost || HoldsNames(place)
+        var isHost = IsHost(place);
+        Predicate<string> hasCases = IgnoresCase(place)
             ? text => !Ascii.IsValid(text) || text.Any(char.IsAsciiLetter)
             : text => place.IsLabel && IsCodeWithLetters(text);
         var names = values.ConvertAll(value => value.Text).FindAll(hasCases);
@@ -38,11 +40,31 @@ internal static class WindowsNames
     public static Condition InExecutable(EventField executable, TextTest test) =>
         new AllOf([IsOfWindows, new TextPasses(new(executable, ""), new FileNamePasses(test))]);
 
+    /// <summary>Returns whether a field, or one of its places, holds names or paths.</summary>
+    public static bool IgnoresCase(ConditionField field) => (field.Sources?.Fields ?? [field]).Any(one => IsHost(one) || HoldsNames(one));
+
+    /// <summary>Returns the text that all letter cases of a name have in common.</summary>
+    public static string Fold(string name) => Ascii.IsValid(name)
+        ? name.ToLowerInvariant()
+        : string.Concat(CaseFolding.Fold(name).Select(one => char.IsAsciiLetterUpper(one) ? char.ToLowerInvariant(one) : one));
+
+    /// <summary>Writes the same for UTF-8, and returns its length. It needs the room of <see cref="CaseFolding.BytesMaxFor"/>.</summary>
+    public static int Fold(ReadOnlySpan<byte> name, Span<byte> folded)
+    {
+        if (Ascii.ToLower(name, folded, out var length) == OperationStatus.Done) return length;
+        length = CaseFolding.Fold(name, folded);
+        foreach (ref var one in folded[..length]) one = ByteText.Lower(one);
+        return length;
+    }
+
+    public static bool IsHost(ConditionField place) =>
+        place is { IsLabel: false, Field: EventField.Host or EventField.SourceHost or EventField.DestinationHost };
+
     // Events have 0xc000006d where Event Viewer and Microsoft's documentation show 0xC000006D.
-    private static bool IsCodeWithLetters(string text) =>
+    public static bool IsCodeWithLetters(string text) =>
         text is ['0', 'x' or 'X', .. var digits] && digits.All(char.IsAsciiHexDigit) && digits.Any(char.IsAsciiLetter);
 
-    private static bool IsAccount(ConditionField place) =>
+    public static bool IsAccount(ConditionField place) =>
         place is { Label: "target_user" } or { Field: EventField.UserName or EventField.SourceUser or EventField.DestinationUser };
 
     private static bool HoldsNames(ConditionField place) => place.IsLabel
@@ -79,7 +101,7 @@ internal static class WindowsNames
 
     private sealed class IsSameName(List<string> names, bool isHost) : TextTest
     {
-        private readonly HashSet<string> _names = [.. names.Select(Fold)];
+        private readonly HashSet<string> _names = [.. names.Select(name => Fold(name))];
 
         public override ImmutableArray<byte[]> Needles { get; } =
             [.. names.Select(name => LikePattern.Parse(LikePattern.Escape(name), Dialect.Decoded).Needle)];
@@ -88,9 +110,6 @@ internal static class WindowsNames
 
         public override bool Holds(ReadOnlySpan<byte> text) =>
             Has(text) || (isHost && text.IndexOf((byte)'.') is > 0 and var dot && Has(text[..dot]));
-
-        private static string Fold(string name) =>
-            string.Concat(CaseFolding.Fold(name).Select(one => char.IsAsciiLetterUpper(one) ? char.ToLowerInvariant(one) : one));
 
         private bool Has(ReadOnlySpan<byte> text)
         {

@@ -27,13 +27,15 @@ internal sealed class StageResult(StageScope scope, StageRow totals)
         if (following is not null && scope.Order.CursorOf(following) is { } cursor) json.WriteString("next", cursor);
         json.WriteStartArray("notes");
         foreach (var (column, error) in totals.Estimates) WriteNote(json, "estimate", $"{column} is an estimate, {error}.");
-        foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one is (not "", not 0)).Distinct())
+        foreach (var reading in scope.Readings) WriteNote(json, "lookup", reading);
+        var kinds = scope.Omissions.Select((_, reason) => scope.NearMatches.Contains(reason) ? "lookup" : "omitted");
+        foreach (var (reason, count, kind) in scope.Omissions.Zip(totals.Omitted, kinds).Where(one => one is (not "", not 0, _)).Distinct())
         {
             var amount = count == StageRow.Uncounted ? "some" : count.ToString("N0", CultureInfo.InvariantCulture);
-            WriteNote(json, "omitted", $"{reason}: {amount}.");
+            WriteNote(json, kind, $"{reason}: {amount}.");
         }
 
-        foreach (var note in scope.Sorted.Select(kinds => kinds.NoteFor(totals)).OfType<string>().Distinct())
+        foreach (var note in scope.Sorted.Select(sorted => sorted.NoteFor(totals)).OfType<string>().Distinct())
             WriteNote(json, "order", note);
         json.WriteEndArray();
     }

@@ -39,11 +39,13 @@ public sealed class LookupTable
 
     private readonly byte[] _content;
     private readonly int[] _rowStarts;
+    private readonly Lazy<TableKeys> _keys;
 
     private LookupTable(string name, byte[] content, ImmutableArray<string> columns, int[] rowStarts)
     {
         _content = content;
         _rowStarts = rowStarts;
+        _keys = new(() => new(rowStarts.Select(at => Encoding.UTF8.GetString(ReadCell(content, ref at)))));
         Name = name;
         Columns = columns;
         Revision = Convert.ToHexStringLower(SHA256.HashData(content))[..RevisionLength];
@@ -63,6 +65,15 @@ public sealed class LookupTable
 
     /// <summary>Gets the bytes that are sent and stored.</summary>
     public ReadOnlySpan<byte> Content => _content;
+
+    /// <summary>Gets the index of its keys, which the first search builds.</summary>
+    internal TableKeys Keys => _keys.Value;
+
+    /// <summary>Returns a text that is equal for the spellings of one address or network; null for any other key.</summary>
+    public static string? NetworkOf(string key) => TableKeys.NetworkOf(key) is var (first, bits) ? $"{first:x}/{bits:x}" : null;
+
+    /// <summary>Returns a text that is equal for keys that one value can match: in any letter case, or as a number.</summary>
+    public static string LooseFormOf(string key) => IsValue.NumberOfLiteral(key) ?? WindowsNames.Fold(key);
 
     /// <summary>Returns why a text cannot name a table; null if it can.</summary>
     public static string? CheckName(string name)
@@ -132,7 +143,7 @@ public sealed class LookupTable
         return new(name, content, columns, [.. rowStarts]);
     }
 
-    /// <summary>Returns the cells of the row with a key; null if there is none.</summary>
+    /// <summary>Returns the cells of the row with exactly this key; null if there is none.</summary>
     public string[]? Find(string key)
     {
         var wanted = Encoding.UTF8.GetBytes(key);

@@ -30,6 +30,7 @@ public sealed class TableImportTests
 
     [Theory]
     [InlineData("sep=;\nk;v\na;1\nb;\"2\n3\"\n\na;4\nb;5\na;6", "duplicate key 'a' on lines 3, 7, 9\nduplicate key 'b' on lines 4, 8")]
+    [InlineData("k,v\n2001:db8::7,1\n2001:DB8:0::7/128,2", "duplicate key '2001:db8::7' on lines 2, 3")]
     [InlineData("k,v\na,1\n,2", "line 3: the key 'k' is empty")]
     [InlineData("k,v\na,1,2", "line 2: it has more columns than the header")]
     [InlineData("k,v\na,\"1\nb,2\n", "line 2: a quote is not closed")]
@@ -48,6 +49,10 @@ public sealed class TableImportTests
     [InlineData("k;v\na;1.234", "separates no thousands")]
     [InlineData("k,v,w\na,1,2\nb,1", "fewer columns")]
     [InlineData(",k,v\n0,a,1", "Column 1 has no name")]
+    [InlineData("k,v\nkim,1\nKIM,2", "both 'kim' and 'KIM'")]
+    [InlineData("k,v\nsvc-*,1", "no wildcards")]
+    [InlineData("k,v\n192.0.2.1-192.0.2.9,1", "match no address")]
+    [InlineData("k,v\n192.0.2.0/33,1", "match no address")]
     [InlineData("k\na", "lookup adds nothing")]
     public void A_guess_is_noted(string text, string note) =>
         Assert.Contains(note, Assert.Single(Read(text).Notes), StringComparison.Ordinal);

@@ -8,14 +8,27 @@ internal sealed class ExpressionBinder(StageScope scope)
 {
     /// <summary>Returns the formula of an expression.</summary>
     /// <exception cref="PredicateException">It does not suit the scope.</exception>
-    public Operand Bind(Node node) => node switch
+    public Operand Bind(Node node)
+    {
+        var facts = scope.Facts;
+        var (reads, tests) = (facts.Reads.Count, facts.Tests.Count);
+        var operand = BindPart(node);
+        if (node is NameNode) facts.Reads.Add(operand.Slot!.Value);
+        if (node is CallNode { Function.Text: "now" }) facts.Reads.Add(StageFacts.Now);
+        if (node is TestNode or CallNode { Function.Text: "isnull" }) facts.Tests.Add(new(operand.At, operand.Of, facts.Reads[reads..]));
+        for (var i = tests; node is NotNode && i < facts.Tests.Count; i++)
+            facts.Tests[i] = facts.Tests[i] with { IsNegated = !facts.Tests[i].IsNegated };
+        return operand;
+    }
+
+    private Operand BindPart(Node node) => node switch
     {
         AnyNode any => Join(any.Parts.Select(Bind), decisive: true),
         AllNode all => Join(all.Parts.Select(Bind), decisive: false),
         NotNode not => Bind(not.Part).Negated(),
         ParenthesesNode group => Bind(group.Inner) with { At = group.Column - 1 },
         TestNode { Values.IsEmpty: true } exists => Bind(exists.Subject).Passes((_, _) => true),
-        TestNode test when StageTimes.Resolve(test, scope.Context) is { } absolute => Bind(absolute),
+        TestNode test when StageTimes.Resolve(test, scope.Context) is { } absolute => BindResolved(test, absolute),
         TestNode test when scope.Context.IsExact && Inequalities.NeedsValue(test) => BindInequality(test),
         TestNode { Operator.Text: "!=" } test => BindTest(test).Negated(),
         TestNode test => BindTest(test),
@@ -39,6 +52,12 @@ internal sealed class ExpressionBinder(StageScope scope)
             TokenKind.Word => Operand.Constant(FieldValue.InferScalar(literal.Text), at),
             _ => Operand.Constant(default, at),
         };
+    }
+
+    private Operand BindResolved(TestNode written, Node absolute)
+    {
+        if (written.Literals.Any(literal => TimeLiteral.IsRelative(literal.Text))) scope.Facts.Reads.Add(StageFacts.Now);
+        return Bind(absolute);
     }
 
     private Operand BindInequality(TestNode test)

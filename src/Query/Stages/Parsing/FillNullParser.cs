@@ -38,6 +38,7 @@ internal sealed class FillNullParser(StageScanner input, StageScope scope)
     private int Fill(int source, int at)
     {
         _slots.Add((source, scope.NewSlotLike(source, at)));
+        scope.Facts.Derived[_slots[^1].Target] = (row => row.Slots[source], [source]);
         return _slots[^1].Target;
     }
 }

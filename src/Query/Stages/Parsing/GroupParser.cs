@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using static Massif.Query.Stages.StageScanner;
 
@@ -47,6 +48,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         var range = scope.HasEvents && timeField is "@timestamp" or "_time" or "event.created" ? scope.Context.Range : null;
         if (isOverTime) Keys.Insert(0, Intervals(scope.Resolve(timeField, _start), span));
         else if (isExact) RequireValues(scope, _fieldKeys, title);
+        NoteCounts(isOverTime ? double.Parse(span.ToString(), CultureInfo.InvariantCulture) : null);
         var grouping = Finish([]);
         scope.Order = new([.. Keys.Select(Ascending)]);
         var intervals = new Intervals((long)(span * new ExactNumber(1, 9)).Floor(), scope.Context.Zone, range, title)
@@ -78,6 +80,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         RequireValues(scope, counted, title);
         Keys.AddRange([.. partitions, .. counted]);
         AddAggregate(new("count", "", "count"), "", null, default, _start);
+        NoteCounts(intervalSeconds: null);
         var percent = scope.NewSlot(_start);
         var grouping = Finish([new("percent", percent)]);
         var order = scope.Order = new([.. partitions.Select(Ascending), new(_outputs[0].Slot, isTop), .. counted.Select(Ascending)]);
@@ -159,8 +162,29 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 : default;
     }
 
+    private void NoteCounts(double? intervalSeconds)
+    {
+        foreach (var (aggregate, output) in Aggregates.Zip(_outputs).Where(one => Keys is not [] && one.First.Function is "count" or "dc"))
+        {
+            if (aggregate.Field is "" || Keys.Exists(key => key.Name == aggregate.Field))
+                scope.Facts.Counts[output.Slot] = new("", intervalSeconds);
+            else if (scope.Aggregated.TryGetValue(output.Slot, out var field))
+                scope.Facts.Counts[output.Slot] = new(field, intervalSeconds);
+        }
+    }
+
+    // A lookup compares the names of a group as it would those of its events.
+    private void KeepOrigin()
+    {
+        var (source, slot) = (scope.WindowsSlot(_start), scope.NewSlot(_start));
+        _states.Add("windows", new(() => new CountState(), row => row.Slots[source].IsTrue ? row.Slots[source] : default, Refused: 0));
+        _outputs.Add(new(slot, _states.Count - 1, (state, _) => FieldValue.Of(((CountState)state).Count > 0)));
+        scope.MoveWindowsSlot(slot);
+    }
+
     private Grouping Finish(StageColumn[] further)
     {
+        if (scope.Context.IsExact && input.Source.AsSpan(input.At).Contains("lookup", StringComparison.OrdinalIgnoreCase)) KeepOrigin();
         var computed = Aggregates.Zip(_outputs, (one, output) => new StageColumn(one.Column, output.Slot));
         scope.Project([.. Keys, .. computed, .. further], _start);
         var reason = scope.Omission($"Rows with so many array items that {title} used only their first 1,000 groups");

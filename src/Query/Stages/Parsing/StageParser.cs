@@ -74,8 +74,10 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         {
             var (at, name) = (input.At, input.Name());
             input.Require("=");
+            var reads = scope.Facts.Reads.Count;
             var value = new ExpressionParser(input, scope).Any();
             var slot = scope.Compute(value.Of, at);
+            scope.Facts.Derived[slot] = (value.Of, scope.Facts.Reads[reads..]);
             scope.CopiesOrder(value, slot);
             scope.Set(name, slot);
         }

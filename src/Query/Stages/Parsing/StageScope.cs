@@ -56,7 +56,7 @@ internal sealed class StageScope(StageContext context)
     private readonly List<FieldOverlay> _overlays = [];
     private readonly HashSet<int> _levelSlots = [];
     private int _expressions;
-    private int? _missingSlot;
+    private int? _missingSlot, _windowsSlot;
 
     public StageContext Context => context;
 
@@ -91,6 +91,17 @@ internal sealed class StageScope(StageContext context)
 
     /// <summary>Gets the reason for each count of a row. An empty one belongs to <see cref="Sorted"/>.</summary>
     public List<string> Omissions { get; } = [];
+
+    /// <summary>Gets those of <see cref="Omissions"/> that leave nothing out, but count values that nearly have a row in a table.</summary>
+    public HashSet<int> NearMatches { get; } = [];
+
+    /// <summary>Gets sentences on how ambiguous lookups were read.</summary>
+    public List<string> Readings { get; } = [];
+
+    public StageFacts Facts { get; } = new();
+
+    /// <summary>Gets the columns that are read after the last stage, such as the key of a rule.</summary>
+    public IReadOnlyList<string> LaterNames { get; init; } = [];
 
     public List<SortedKinds> Sorted { get; } = [];
 
@@ -159,9 +170,18 @@ internal sealed class StageScope(StageContext context)
     public bool IsInput(int slot) => _inputSlots.ContainsValue(slot);
 
     /// <inheritdoc cref="StagePlan.SourceOf"/>
-    public string? SourceOf(string column) => Columns.Find(one => one.Name == column) is { Slot: var slot }
-        ? Aggregated.GetValueOrDefault(slot) ?? _inputSlots.Keys.FirstOrDefault(name => _inputSlots[name] == slot)
-        : null;
+    public string? SourceOf(string column) => Columns.Find(one => one.Name == column) is { Slot: var slot } ? FieldOf(slot) : null;
+
+    /// <summary>Returns the same for a slot.</summary>
+    public string? FieldOf(int slot) =>
+        Aggregated.GetValueOrDefault(slot) ?? _inputSlots.Keys.FirstOrDefault(name => _inputSlots[name] == slot);
+
+    /// <summary>Returns the slot that is true for an event of Windows, and for a group that has one.</summary>
+    public int WindowsSlot(int at) => _windowsSlot ??=
+        AddInput(static (in view, in _) => FieldValue.Of(WindowsNames.IsOfWindows.Holds(view)), FieldSet.Of(EventField.Dataset), at);
+
+    /// <summary>Notes that a stage which groups has moved <see cref="WindowsSlot"/>.</summary>
+    public void MoveWindowsSlot(int slot) => _windowsSlot = slot;
 
     /// <summary>Returns the slot with what a name stands for so far, without expecting that any event has it.</summary>
     public int? Previous(string name, int at) => _overlays is not [] ? FindSlot(name, at) : FindColumn(name)?.Slot
@@ -270,6 +290,7 @@ internal sealed class StageScope(StageContext context)
         Inputs.RemoveRange(inputs, Inputs.Count - inputs);
         Fields.RemoveRange(fields, Fields.Count - fields);
         _levelSlots.RemoveWhere(slot => slot >= Slots);
+        Facts.Tests.RemoveAll(test => test.Reads.Exists(slot => slot >= Slots));
         foreach (var name in _inputSlots.Keys.Where(name => _inputSlots[name] >= Slots).ToList()) _inputSlots.Remove(name);
     }
 
@@ -325,6 +346,13 @@ internal sealed class StageScope(StageContext context)
     {
         Omissions.Add(reason);
         return Omissions.Count - 1;
+    }
+
+    /// <summary>Registers one of <see cref="NearMatches"/>.</summary>
+    public int NearMatch(string reason)
+    {
+        NearMatches.Add(Omissions.Count);
+        return Omission(reason);
     }
 
     /// <summary>Compiles a regular expression.</summary>

@@ -39,7 +39,7 @@ internal static class TableExport
         void Describe(SearchResponse page)
         {
             columns = ResultTable.ColumnsOf(plan, page);
-            var kinds = page.Notes?.Select(note => note.Kind).Where(kind => kind != "order") ?? [];
+            var kinds = page.Notes?.Select(note => note.Kind).Where(kind => kind is not ("order" or "lookup")) ?? [];
             notes.UnionWith(kinds.Select(kind => kind == "estimate" ? "-estimated" : "-with-omissions"));
         }
     }
