@@ -22,6 +22,7 @@ internal sealed class KeyTable
     private readonly int _perKey;
     private readonly KeyStore _keys;
     private long _counted; // Of Bytes, in the total.
+    private KeyCases? _cases;
 
     /// <summary>Makes an empty table.</summary>
     /// <param name="rule">Its rule.</param>
@@ -122,6 +123,10 @@ internal sealed class KeyTable
 
     /// <inheritdoc cref="KeyStore.Find" />
     public int Find(ReadOnlySpan<byte> name, int hash) => _keys.Find(name, hash);
+
+    /// <summary>Returns the key that differs from a new one only in the letter case of its names; -1 for none, or a known key.</summary>
+    public int FindOtherCase(ReadOnlySpan<byte> name, int hash) =>
+        _keys.Find(name, hash) >= 0 ? -1 : (_cases ??= new(_keys, _rule.NameParts)).Find(name);
 
     /// <summary>Returns the number of a key, which may be new, after making room in the table for one event.</summary>
     public int Reserve(ReadOnlySpan<byte> name, int hash)
@@ -306,6 +311,7 @@ internal sealed class KeyTable
         }
 
         OccurrenceCount = _keys.Evict(edges, [.. Enumerable.Repeat(long.MinValue, edges.Count)]);
+        _cases = null;
         CountBytes();
     }
 
@@ -331,6 +337,7 @@ internal sealed class KeyTable
     {
         var (keys, occurrences) = (_keys.Count, OccurrenceCount);
         OccurrenceCount = _keys.Evict(usage.Edges, usage.Cutoffs(limits));
+        if (_keys.Count < keys) _cases = null;
         ForgottenKeys += keys - _keys.Count;
         _total.ForgottenKeys += keys - _keys.Count;
         ForgottenOccurrences += occurrences - OccurrenceCount;

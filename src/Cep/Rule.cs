@@ -52,7 +52,8 @@ public sealed class Rule
         WhereBeyondHeader = where.BeyondHeader();
         PartConditions = [.. parts.SelectMany(part => part.Value.Conditions)];
         StepsPerByte = Fuel.PerByte(PartConditions.Append(WhereBeyondHeader).Sum(condition => condition?.Steps(Fuel.MinEventBytes) ?? 0));
-        WindowNanoseconds = definition.WindowSeconds * NanosecondsPerSecond;
+        var longestOfStep = definition.Steps.Select(step => step.WindowSeconds).DefaultIfEmpty().Max();
+        WindowNanoseconds = ((long)definition.WindowSeconds + longestOfStep) * NanosecondsPerSecond;
         CloseNanoseconds = definition.CloseSeconds * NanosecondsPerSecond;
         LearnNanoseconds = definition.LearnSeconds * NanosecondsPerSecond;
         Threshold = Amount.Of(definition.Threshold);
@@ -61,8 +62,9 @@ public sealed class Rule
         EventBytes = CountsAlarms ? AlarmEvidence.Bytes : KeyTable.EventBytes;
         ReadsTexts = where.ReadsTexts || parts.Any(part => part.Key.ReadsTexts || part.Value.ReadsTexts);
         IsOfSingleEvents = kind == RuleKind.Sum && definition is { Sum: "", Threshold: <= 1 };
+        NameParts = IsOfSingleEvents || kind == RuleKind.Process ? 0 : parts.Aggregate(0, (all, part) => all | part.Key.NameParts);
         KeepsAllEvents = CountsAlarms || CloseNanoseconds < WindowNanoseconds || definition.Unless is not null
-            || !((kind == RuleKind.Sum && definition.Sum.Length == 0) || test is StepTest);
+            || !((kind == RuleKind.Sum && definition.Sum.Length == 0) || test is StepTest or WithOwnWindows);
         Lists = [.. where.Lists.Distinct()];
         Digest = [.. DigestOf(definition)];
     }
@@ -107,6 +109,9 @@ public sealed class Rule
     /// them out of the alarm.
     /// </summary>
     internal bool KeepsAllEvents { get; }
+
+    /// <summary>Gets <see cref="RuleKey.NameParts"/> of all its keys; 0 if other spellings cannot hide an attack from it.</summary>
+    internal int NameParts { get; }
 
     /// <summary>Gets the model of a process; null for other rules.</summary>
     internal ProcessModel? Model { get; init; }
@@ -212,6 +217,7 @@ public sealed class Rule
             bytes.WriteInt32(schedule.OverSeconds);
         }
 
+        foreach (var step in definition.HasOwnWindows() ? definition.Steps : []) bytes.WriteInt32(step.WindowSeconds);
         if (Amount.Of(definition.Threshold).Fraction is > 0 and var fraction) bytes.WriteInt64(fraction);
         return SHA256.HashData(bytes.WrittenSpan);
     }

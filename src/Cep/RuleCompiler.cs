@@ -105,7 +105,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             : Find(property, name, isNumber) is not { } field ? null
             : isNumber && dialect >= Dialect.Typed ? new AmountOfField(field, dialect)
             : isNumber ? new NumberOfField(field)
-            : new TextOfField(field);
+            : new TextOfField(field, isName: kind == RuleKind.Distinct && WindowsNames.IgnoresCase(field));
         return value is null ? null : new(definition, kind, where, keyNames, [new(EventKey, value)], [], test);
     }
 
@@ -132,9 +132,11 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         var ofAlarms = Alarms.OfSteps();
         if (ofEvents.Any(step => step.Where is null)) return null;
         var parts = ofEvents.GroupBy(step => string.Join(',', step.Step.Key))
-            .Select(same => new RulePart(same.First().Key, new StepsOfEvent([.. same.Select(step => (step.Number, step.Where!))])));
-        ImmutableArray<int> counts = [.. steps.Select(step => step.Count)];
-        WindowTest test = definition.InOrder ? new InSequence(counts) : new InAnyOrder(counts);
+            .Select(same => new RulePart(same.First().Key, new StepsOfEvent(
+                [.. same.Select(step => (step.Number, step.Where!))], GroupOf(same.First().Step, same.First().Number + 1))));
+        WindowTest test = definition.HasOwnWindows()
+            ? new WithOwnWindows(definition)
+            : StepTest.Of(definition.InOrder, [.. steps.Select(step => step.Count)]);
         var any = new AllOf([where, new AnyOf([.. ofEvents.Select(step => step.Where!)])]);
         return new(definition, RuleKind.Test, any, keyNames, [.. parts], ofAlarms, test);
     }
@@ -192,12 +194,22 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
     {
         if (step.Count is < 1 or > RuleStep.CountMax)
             errors.Add(new(index, "count", 0, Range(step.Count, 1, RuleStep.CountMax), number));
-        if (step.Key.Count > 0 && step.Key.Count != definition.Key.Count)
+        if (step.WindowSeconds is < 0 or > RuleDefinition.WindowSecondsMax)
+            errors.Add(new(index, "window_seconds", 0, Range(step.WindowSeconds, 1, RuleDefinition.WindowSecondsMax), number));
+        if (step.WindowSeconds > 0 && (number > definition.Steps.Count || definition.AlarmsOfStep(step).Count > 0))
+            errors.Add(new(index, "window_seconds", 0, "is only for a step of sequence or all_of that counts events", number));
+        if (step.Key.Count > 0 && (step.WindowSeconds > 0 ? step.Key.Count < definition.Key.Count : step.Key.Count != definition.Key.Count))
             errors.Add(new(index, "key", 0, $"a step's key must have as many fields as the rule's key ({definition.Key.Count})", number));
     }
 
     private RuleKey KeyOf(RuleStep step, int number) =>
-        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, dialect, message => errors.Add(new(index, "key", 0, message, number)));
+        step.Key.Count == 0 ? EventKey : KeyOf(step.WindowSeconds > 0 ? step.Key.Take(definition.Key.Count) : step.Key, number);
+
+    private RuleKey? GroupOf(RuleStep step, int number) =>
+        step.WindowSeconds > 0 && step.Key.Count > definition.Key.Count ? KeyOf(step.Key.Skip(definition.Key.Count), number) : null;
+
+    private RuleKey KeyOf(IEnumerable<string> names, int step) =>
+        RuleKey.Parse([.. names], dialect, message => errors.Add(new(index, "key", 0, message, step)));
 
     private Condition? Read(string property, string text, int step = 0)
     {

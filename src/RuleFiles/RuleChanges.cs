@@ -114,5 +114,6 @@ public sealed record RuleChanges(
 
     private static string StepText(RuleStep step) =>
         (step.AlarmsOf.Count == 0 ? "" : $"alarms of {string.Join(", ", step.AlarmsOf)}{(step.Where.Length > 0 ? " where " : "")}") +
-        $"{step.Where}{(step.Count > 1 ? $", {step.Count} times" : "")}{(step.Key.Count > 0 ? $", by {string.Join(", ", step.Key)}" : "")}";
+        $"{step.Where}{(step.Count > 1 ? $", {step.Count} times" : "")}{(step.Key.Count > 0 ? $", by {string.Join(", ", step.Key)}" : "")}"
+        + (step.WindowSeconds > 0 ? $", within {step.WindowSeconds} s" : "");
 }

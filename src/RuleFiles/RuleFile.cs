@@ -90,6 +90,18 @@ public static class RuleFile
             return false;
         }
 
+        if (!domain.Has(Feature.EventTimes) && rules.Rules.FirstOrDefault(rule => rule.Definition.HasOwnWindows()) is { } nested)
+        {
+            errors.Add(file, 0, nested.Definition.Id, Feature.EventTimes.UpgradeMessage("a step's own window_seconds requires"));
+            return false;
+        }
+
+        if (!domain.Has(Feature.ExactStages) && rules.Rules.FirstOrDefault(rule => rule.Search?.NeedsExactStages == true) is { } search)
+        {
+            errors.Add(file, 0, $"{search.Definition.Id}.search", Feature.ExactStages.UpgradeMessage("lookup TABLE KEY as FIELD requires"));
+            return false;
+        }
+
         if (domain.Has(Feature.ExtendedRules)) return true;
         var newer = rules.Rules.FirstOrDefault(rule => NewerKeyOf(rule) is not null);
         if (newer is null) return true;

@@ -48,9 +48,9 @@ internal static class RuleReader
             PercentileOf = (int)map.Integer("percentile_of", 1, 100, 95),
             FirstSeen = first,
             LearnSeconds = (int)map.Integer("learn_seconds", 0, RuleDefinition.MemorySecondsMax, 24 * 3600),
-            Steps = [.. steps.Select(StepOf)],
+            Steps = [.. steps.Select(step => StepOf(step, hasWindow: dialect >= Dialect.Decoded))],
             InOrder = sequence.Count > 0,
-            Unless = map.Map("unless", required: false) is { } unless ? StepOf(unless) : null,
+            Unless = map.Map("unless", required: false) is { } unless ? StepOf(unless, hasWindow: false) : null,
             WindowSeconds = (int)map.Integer("window_seconds", 1, window, 60),
             CloseSeconds = (int)map.Integer(
                 map.Has("suppress_seconds") ? "suppress_seconds" : "close_seconds", // The older name, in files that people have.
@@ -102,8 +102,9 @@ internal static class RuleReader
 
     private static bool HasAmount(YamlMap map) => map.Has("sum") || map.Has("average") || map.Has("percentile");
 
-    private static RuleStep StepOf(YamlMap map)
+    private static RuleStep StepOf(YamlMap map, bool hasWindow)
     {
+        const string Window = "window_seconds"; // It is asked for only if present, because errors list the keys that were asked for.
         var alarmsOf = AlarmsOf(map);
         var step = new RuleStep
         {
@@ -111,6 +112,7 @@ internal static class RuleReader
             Where = map.Text("where", alarmsOf.Count > 0 ? "" : null),
             Key = TextsOf(map, "key", 0, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Count = (int)map.Integer("count", 1, RuleStep.CountMax, 1),
+            WindowSeconds = hasWindow && map.Has(Window) ? (int)map.Integer(Window, 1, RuleDefinition.WindowSecondsMax) : 0,
         };
         map.End();
         return step;

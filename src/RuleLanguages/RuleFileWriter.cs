@@ -77,6 +77,7 @@ public static class RuleFileWriter
             text.Append(step.AlarmsOf.Count > 0 ? indent : first).Append("where: ").Append(InQuotes(step.Where)).Append('\n');
         if (step.Key.Count > 0) text.Append(indent).Append("key: ").Append(List(step.Key)).Append('\n');
         if (step.Count > 1) text.Append(indent).Append("count: ").Append(Number(step.Count)).Append('\n');
+        if (step.WindowSeconds > 0) text.Append(indent).Append("window_seconds: ").Append(Number(step.WindowSeconds)).Append('\n');
     }
 
     private static void Write(StringBuilder text, RuleReaction reaction, string indent)

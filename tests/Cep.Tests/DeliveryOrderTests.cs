@@ -13,6 +13,7 @@ public sealed class DeliveryOrderTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
+    [InlineData("own window")]
     public void Every_delivery_raises_the_alarms_of_the_ordered_log(string kind)
     {
         var alarms = 0;
@@ -65,6 +66,11 @@ public sealed class DeliveryOrderTests
             "percentile" => RuleSet.Of(plain with { Percentile = "massif.count", PercentileOf = 60, Threshold = 2 }),
             "sequence" => RuleSet.Of(any with { Steps = [failure, success], InOrder = true }),
             "in a row" => RuleSet.Of(any with { Steps = [failure, success], InOrder = true, Unless = success }),
+            "own window" => RuleSet.Of(any with
+            {
+                Steps = [failure with { WindowSeconds = random.Next(5, 400), Key = [.. any.Key, "user.name"] }, success],
+                InOrder = random.Next(2) == 0,
+            }),
             "all of" => RuleSet.Of(any with { Steps = [failure, success] }),
             "unless" => RuleSet.Of(plain with { Unless = success }),
             "first seen" => RuleSet.Of(plain with { FirstSeen = "user.name", LearnSeconds = random.Next(1, 300) }),

@@ -226,3 +226,17 @@
       find: '(row.LastAge == 0 || known'
       replace: '(row.LastAge >= 0 || known'
   test: LatePeriodTests.Each_attack_of_a_backlog_has_one_alarm_in_any_order_of_delivery
+
+- name: A run with too many keys does not report the rest
+  patches:
+    - file: src/Replicated/Schedules/RunEffects.cs
+      find: 'if (result.KeysLeftOut > 0) rule'
+      replace: 'if (result.KeysLeftOut < 0) rule'
+  test: ScheduledAlarmTests.Too_many_keys_raise_the_first_alarms_and_one_whose_revisions_become_rare
+
+- name: A run with too many keys raises alarms at feature level 4
+  patches:
+    - file: src/Cep/Schedules/ScheduledSearch.cs
+      find: ' || !inputs.Context.IsByEventTime'
+      replace: ''
+  test: ScheduledAlarmTests.Too_many_keys_raise_the_first_alarms_and_one_whose_revisions_become_rare

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Cep;
+using Massif.Cep.Schedules;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Query.Admission;
@@ -17,10 +18,12 @@ internal static class ConditionFiles
     /// <summary>Returns a rule file as it is tested and deployed.</summary>
     /// <param name="file">Its name, for errors.</param>
     /// <param name="text">The file.</param>
+    /// <param name="rules">Its rules.</param>
     /// <param name="stored">The rules of the domain as a file; empty without one. Their conditions stay as they are.</param>
     /// <param name="errors">Receives the refusals.</param>
-    public static string AdmitRules(string file, string text, string stored, ConfigErrors errors)
+    public static string AdmitRules(string file, string text, RuleSet rules, string stored, ConfigErrors errors)
     {
+        RefuseSchedules(file, text, rules, stored, errors);
         var known = new Lazy<ILookup<string, string>>(() => OfRules(stored).ToLookup(one => one.Owner, one => one.Text.Trim()));
         return Admit(file, text, OfRules(text), errors, one =>
             BuiltIn.Value.Contains(one.Text.Trim()) ? [one.Text.Trim()] : known.Value[one.Owner]);
@@ -38,6 +41,25 @@ internal static class ConditionFiles
             present.Outputs.Where(old => old.Name == one.Owner).Select(old => old.Where?.Trim()).OfType<string>());
         return errors.None ? admitted : throw Failure.Invalid(errors.Items.Select(error => $"where: {error.Message}."));
     }
+
+    private static void RefuseSchedules(string file, string text, RuleSet rules, string stored, ConfigErrors errors)
+    {
+        foreach (var rule in rules.Rules.Select(rule => rule.Definition).Where(rule => rule.Schedule is not null))
+        {
+            if (ScheduleDoubts.Find(rule, TimeProvider.System.GetUtcNow()) is not var (key, message)) continue;
+            var schedule = rule.Schedule!;
+            string[] searches = [schedule.Search, QueryAdmission.Admit(schedule.Search, QueryUse.Search).Text.Trim()];
+            var isStored = MapOf(stored, rule.Id) is { } old && searches.Contains(TextOf(old, "search").Trim())
+                && YamlMap.ParseDuration(TextOf(old, "every"))?.TotalSeconds == schedule.EverySeconds
+                && YamlMap.ParseDuration(TextOf(old, "over"))?.TotalSeconds == schedule.OverSeconds;
+            if (!isStored && MapOf(text, rule.Id) is { } map) errors.Add(file, map.LineOf(key), map.Entries[key].Path, message);
+        }
+
+        static YamlMap? MapOf(string text, string id) =>
+            MapsIn(YamlDocument.Parse("rules", text, new()), "rules").FirstOrDefault(map => TextOf(map, "id") == id);
+    }
+
+    private static string TextOf(YamlMap map, string key) => (map.Entries.GetValueOrDefault(key) as YamlScalar)?.Text ?? "";
 
     // The fields of changes and faults are always there, so only the refusals apply.
     private static AdmittedQuery AdmitOutput(OutputContent content, string typed) => content switch
@@ -84,7 +106,7 @@ internal static class ConditionFiles
     // Translated rules have the meaning of their own language.
     private static IEnumerable<Written> OfRules(string text) =>
         from rule in MapsIn(YamlDocument.Parse("rules", text, new()), "rules")
-        let id = (rule.Entries.GetValueOrDefault("id") as YamlScalar)?.Text ?? ""
+        let id = TextOf(rule, "id")
         where !id.StartsWith("sigma-", StringComparison.Ordinal) && !id.StartsWith("ossim-", StringComparison.Ordinal)
         from condition in OfRule(id, rule)
         where condition.Map.Entries.GetValueOrDefault(condition.Key) is YamlScalar

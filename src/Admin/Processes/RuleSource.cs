@@ -33,7 +33,7 @@ internal sealed record RuleSource(string Text, RuleSet Rules)
     public RuleSource? Admit(string path, string stored, ConfigErrors errors)
     {
         var before = errors.Count;
-        var text = ConditionFiles.AdmitRules(path, Text, stored, errors);
+        var text = ConditionFiles.AdmitRules(path, Text, Rules, stored, errors);
         if (errors.Count > before) return null;
         if (text == Text) return this;
         return RuleFile.ParsePartial(path, text, errors) is { } rules ? new(text, rules) : null;

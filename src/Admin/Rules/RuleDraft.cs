@@ -30,7 +30,7 @@ internal sealed record RuleDraft(string Text, RuleDefinition? Rule, IReadOnlyLis
         var rules = RuleFile.ParsePartial(File, text, errors);
         if (rules is not null && errors.None) Check(rules, YamlDocument.Parse(File, text, errors)!, active, id);
         var stored = id is not null && active.Find(id) is { } old ? $"rules:\n{RuleFileWriter.Items([old.Definition])}" : "";
-        var admitted = errors.None ? ConditionFiles.AdmitRules(File, text, stored, errors) : text;
+        var admitted = errors.None ? ConditionFiles.AdmitRules(File, text, rules!, stored, errors) : text;
         if (admitted != text) rules = RuleFile.ParsePartial(File, admitted, errors);
         return errors.None
             ? new(text, rules!.Rules[0].Definition, []) { Admitted = admitted }

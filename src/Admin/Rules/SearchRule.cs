@@ -163,7 +163,8 @@ internal sealed partial class SearchTranslation(UserQuery query)
         if (function == "count") _notes.Add("The rule counts \"message repeated 3 times\" as 3 events, and the search as 1.");
         if (function is "avg" or "percentile") _notes.Add($"The rule tests {column} at every event, so one high value can be enough.");
         var isWhole = function is "count" or "dc" || (function != "avg" && FieldNames.TryParse(name, out _));
-        var threshold = op == ">" ? (isWhole ? decimal.Floor(limit) + 1 : Above(limit)) : isWhole ? decimal.Ceiling(limit) : limit;
+        var threshold = op == ">" ? (isWhole ? decimal.Floor(limit) + 1 : RuleDefinition.ThresholdAbove(limit))
+            : isWhole ? decimal.Ceiling(limit) : limit;
         if (aggregate.Field.Length == 0) threshold = Math.Max(threshold, 1); // Every group has an event.
         var most = function == "count" ? RuleDefinition.ThresholdMax
             : function == "dc" ? RuleDefinition.DistinctMax : RuleDefinition.AmountMax;
@@ -173,10 +174,6 @@ internal sealed partial class SearchTranslation(UserQuery query)
         var comment = op == ">" ? $" # more than {Number(limit)}" : "";
         return [.. lines, $"threshold: {Number(threshold)}{comment}", $"window_seconds: {Number(Window(groups))}"];
     }
-
-    // The next threshold that a rule can have: 18 decimal places, within the 28 digits of a decimal.
-    private static decimal Above(decimal limit) =>
-        limit + new decimal(1, 0, 0, isNegative: false, (byte)Math.Clamp(28 - Number(decimal.Floor(limit)).Length, 0, 18));
 
     private decimal Window(StageGroups groups)
     {

@@ -77,7 +77,9 @@ internal sealed class NumberOfField(ConditionField field) : EventValue
 }
 
 /// <summary>The number that <see cref="TextNumbers"/> gives the text in a field.</summary>
-internal sealed class TextOfField(ConditionField field) : EventValue
+/// <param name="field">The field.</param>
+/// <param name="isName">Whether its letter case does not count in the events of Windows.</param>
+internal sealed class TextOfField(ConditionField field, bool isName = false) : EventValue
 {
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
 
@@ -88,15 +90,19 @@ internal sealed class TextOfField(ConditionField field) : EventValue
         value = 0;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         if (!FieldText.TryRead(view, field, _label, buffer, out var text) || text.IsEmpty) return false;
-        value = numbers.Of(text);
+        value = isName ? numbers.OfName(text) : numbers.Of(text);
         return true;
     }
 }
 
 /// <summary>The steps that accept the event, one bit each.</summary>
-internal sealed class StepsOfEvent(ImmutableArray<(int Number, Condition Where)> steps) : EventValue
+/// <param name="steps">The steps.</param>
+/// <param name="group">The further fields by which they count, whose hash is above the bits; null for none.</param>
+internal sealed class StepsOfEvent(ImmutableArray<(int Number, Condition Where)> steps, RuleKey? group = null) : EventValue
 {
-    public override bool ReadsTexts => steps.Any(step => step.Where.ReadsTexts);
+    public const int GroupShift = RuleDefinition.StepsMax + 1;
+
+    public override bool ReadsTexts => steps.Any(step => step.Where.ReadsTexts) || group?.ReadsTexts == true;
 
     public override IEnumerable<Condition> Conditions => steps.Select(step => step.Where);
 
@@ -105,6 +111,15 @@ internal sealed class StepsOfEvent(ImmutableArray<(int Number, Condition Where)>
         value = 0;
         foreach (var (number, where) in steps)
             if (where.Holds(view)) value |= 1L << number;
-        return value != 0;
+        return value != 0 && (group is null || TryAddGroup(view, group, numbers, ref value));
+    }
+
+    private static bool TryAddGroup(in EventView view, RuleKey group, TextNumbers numbers, ref long value)
+    {
+        Span<byte> key = stackalloc byte[KeyReader.BytesMax], folded = stackalloc byte[RuleKey.FoldedBytesMax];
+        if (group.Read(view, key) is not (>= 0 and var length)) return false;
+        var hash = numbers.Of(RuleKey.Fold(key[..length], numbers.FoldsNames ? group.NameParts : 0, folded));
+        value |= (hash << GroupShift) & long.MaxValue;
+        return true;
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Massif.Query;
 
@@ -150,6 +151,16 @@ public sealed record RuleDefinition
     /// <summary>Gets examples, which are checked before the rule is applied. They have no influence on alarms.</summary>
     public IReadOnlyList<RuleExample> Examples { get; init; } = [];
 
+    /// <summary>Returns the least threshold above a limit: 18 decimal places, within the 28 digits of a decimal.</summary>
+    public static decimal ThresholdAbove(decimal limit)
+    {
+        var digits = decimal.Floor(limit).ToString(CultureInfo.InvariantCulture).Length;
+        return limit + new decimal(1, 0, 0, isNegative: false, (byte)Math.Clamp(28 - digits, 0, Amount.Places));
+    }
+
+    /// <summary>Returns whether a step has a window of its own.</summary>
+    public bool HasOwnWindows() => Steps.Any(step => step.WindowSeconds > 0);
+
     /// <summary>Returns its conditions on events.</summary>
     public IEnumerable<string> EventConditions() =>
         Steps.Where(step => AlarmsOfStep(step).Count == 0).Select(step => step.Where).Prepend(AlarmsOf.Count == 0 ? Where : "")
@@ -214,6 +225,10 @@ public sealed record RuleStep
 
     /// <summary>Gets how many events the step needs, 1 to <see cref="CountMax"/>.</summary>
     public int Count { get; init; } = 1;
+
+    /// <summary>Gets the seconds in which <see cref="Count"/> must be reached; 0 for the rule's window. Needs feature level 5.</summary>
+    /// <remarks>Its <see cref="Key"/> can then have further fields, for whose values it counts separately.</remarks>
+    public int WindowSeconds { get; init; }
 
     /// <summary>Largest <see cref="Count"/>. A key stores at most 1,024 events of all steps.</summary>
     public const int CountMax = 500;

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Events;
@@ -8,6 +9,9 @@ namespace Massif.Cep;
 /// <summary>Reads the values by which a rule tells entities apart: for each field one length byte and the value as text.</summary>
 public sealed class RuleKey
 {
+    /// <summary>The room that <see cref="Fold"/> needs.</summary>
+    internal const int FoldedBytesMax = 2 * KeyReader.BytesMax;
+
     private readonly ImmutableArray<Part> _parts;
 
     private RuleKey(ImmutableArray<Part> parts)
@@ -16,6 +20,7 @@ public sealed class RuleKey
         Names = [.. parts.Select(part => part.Field.Name)];
         BytesMax = parts.Sum(part => part.Field.IsLabel ? 1 + KeyReader.ValueBytesMax : KeyReader.LongestOf([part.Field.Field]));
         ReadsTexts = parts.Any(part => part.Field.Kind == FieldKind.Text);
+        NameParts = parts.Index().Sum(part => WindowsNames.IgnoresCase(part.Item.Field) ? 1 << part.Index : 0);
     }
 
     /// <summary>Gets the names of the fields.</summary>
@@ -26,6 +31,9 @@ public sealed class RuleKey
 
     /// <summary>Gets whether it reads texts, which may be in the raw line.</summary>
     public bool ReadsTexts { get; }
+
+    /// <summary>Gets a bit for each field whose letter case does not count in the events of Windows.</summary>
+    internal int NameParts { get; }
 
     /// <summary>Reads the names; a name that ends with <c>?</c> is of a field that an event need not have.</summary>
     /// <param name="names">The names.</param>
@@ -64,6 +72,23 @@ public sealed class RuleKey
         }
 
         return end;
+    }
+
+    /// <summary>Returns bytes that are equal for the keys whose <see cref="NameParts"/> differ only in letter case.</summary>
+    internal static ReadOnlySpan<byte> Fold(ReadOnlySpan<byte> key, int nameParts, Span<byte> folded)
+    {
+        var end = 0;
+        for (; !key.IsEmpty; key = key[(1 + key[0])..], nameParts >>= 1)
+        {
+            var value = key.Slice(1, key[0]);
+            var target = folded[(end + sizeof(ushort))..];
+            value.CopyTo(target);
+            var length = (nameParts & 1) == 0 ? value.Length : WindowsNames.Fold(value, target);
+            BinaryPrimitives.WriteUInt16LittleEndian(folded[end..], (ushort)length);
+            end += sizeof(ushort) + length;
+        }
+
+        return folded[..end];
     }
 
     private readonly record struct Part(ConditionField Field, byte[] Label, bool IsOptional)

@@ -22,7 +22,7 @@ public sealed record RuleSchedule(string Search, int EverySeconds, int OverSecon
     /// <summary>The most of those that fill a table. The replicated state holds the parts of each table that is under way.</summary>
     public const int MaxTableRules = 16;
 
-    /// <summary>The most keys in the result of a run. More alarms at once would push the others out of the store.</summary>
+    /// <summary>The most keys for which a run raises alarms. More alarms at once would push the others out of the store.</summary>
     public const int MaxAlarmRows = 100;
 
     /// <summary>The most rows that a run can put into a table.</summary>

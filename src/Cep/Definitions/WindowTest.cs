@@ -28,6 +28,8 @@ internal abstract class StepTest(ImmutableArray<int> counts) : WindowTest
     /// <summary>Gets how many events each step needs.</summary>
     protected ImmutableArray<int> Counts => counts;
 
+    public static StepTest Of(bool inOrder, ImmutableArray<int> counts) => inOrder ? new InSequence(counts) : new InAnyOrder(counts);
+
     public sealed override bool FindFirst(
         ReadOnlySpan<Occurrence> items, long window, int floor, int first, out int start, out int end)
     {

@@ -66,12 +66,13 @@ public sealed class CorrelationEngine
         set
         {
             _channels = value;
-            if (_matcher is not null) _matcher = new(_rules, value) { Lists = _matcher.Lists, HasFuel = _matcher.HasFuel };
+            if (_matcher is { } old)
+                _matcher = new(_rules, value) { Lists = old.Lists, HasFuel = old.HasFuel, FoldsNames = old.FoldsNames };
         }
     }
 
     /// <summary>Gets the matcher, which holds the indicator lists.</summary>
-    public EventMatcher Matcher => _matcher ??= new(_rules, _channels);
+    public EventMatcher Matcher => _matcher ??= new(_rules, _channels) { FoldsNames = !_limits.CountsByArrival };
 
     /// <summary>Gets the rules.</summary>
     public RuleSet Rules => _rules;
@@ -303,9 +304,16 @@ public sealed class CorrelationEngine
             if (match.Channel != channel)
                 (channel, origin) = (match.Channel, State.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
             var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
-            if (match.CorrectedSeconds > 0)
-                (_counting as TimeCounting)?.Correct(table, matches.KeyOf(match), item, match.CorrectedSeconds, output);
-            Take(table, matches.KeyOf(match), match.KeyHash, Stamp(item, match.Arrival, match.IsReplayed), output);
+            var key = matches.KeyOf(match);
+            var hash = match.KeyHash;
+            if (match.FoldsNames && table.Rule.NameParts != 0 && table.FindOtherCase(key, hash) is >= 0 and var known)
+            {
+                key = table.NameOf(known).ToArray(); // The table moves its names when it makes room.
+                hash = KeyHash.Of(key);
+            }
+
+            if (match.CorrectedSeconds > 0) (_counting as TimeCounting)?.Correct(table, key, item, match.CorrectedSeconds, output);
+            Take(table, key, hash, Stamp(item, match.Arrival, match.IsReplayed), output);
         }
     }
 

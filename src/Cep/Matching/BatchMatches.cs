@@ -214,6 +214,9 @@ internal readonly record struct RuleMatch(
     /// <inheritdoc cref="EventTimes.CorrectionOf"/>
     public int CorrectedSeconds { get; init; }
 
+    /// <inheritdoc cref="TextNumbers.FoldsNames"/>
+    public bool FoldsNames { get; init; }
+
     /// <summary>Gets where the key begins.</summary>
     public int KeyAt { get; init; }
 

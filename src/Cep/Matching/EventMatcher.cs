@@ -44,6 +44,9 @@ public sealed class EventMatcher
     /// <summary>Gets or sets whether the rules have a <see cref="RuleBudget"/> for each event, unlike below feature level 4.</summary>
     public bool HasFuel { get; set; } = true;
 
+    /// <summary>Gets or sets whether names in the events of Windows count in any letter case, unlike below feature level 5.</summary>
+    public bool FoldsNames { get; set; } = true;
+
     /// <summary>Gets or sets which rules are a tenant's own; null if none are. <see cref="Complete"/> does not support them.</summary>
     public OwnRules? Own
     {
@@ -152,6 +155,7 @@ public sealed class EventMatcher
         var rules = among.Of(view, candidates);
         if (!rules.IsEmpty && HasFuel) BeginBudgets(rules);
         int? corrected = null;
+        bool? isOfWindows = null;
         foreach (var rule in rules)
         {
             var holds = _budgetOfTenant?.Has(rule) == true
@@ -159,6 +163,7 @@ public sealed class EventMatcher
                 : Test(_rules.Rules[rule], view);
             if (holds is null) found.AddUndecided(rule, index);
             if (holds != true) continue;
+            _numbers.FoldsNames = isOfWindows ??= FoldsNames && WindowsNames.IsOfWindows.Holds(view);
             foreach (var part in _rules.Rules[rule].Parts)
             {
                 var hasValue = part.Value.TryRead(view, _numbers, out var value);
@@ -177,7 +182,10 @@ public sealed class EventMatcher
                 }
 
                 var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
-                var match = new RuleMatch(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length);
+                var match = new RuleMatch(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length)
+                {
+                    FoldsNames = _numbers.FoldsNames,
+                };
                 var arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max);
                 found.Add(match with { Arrival = arrival, CorrectedSeconds = corrected ??= EventTimes.CorrectionOf(view.Attributes) });
             }

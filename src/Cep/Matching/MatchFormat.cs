@@ -15,6 +15,8 @@ internal static class MatchFormat
     private const int NewEvent = 1, NewOrigin = 2;
     private const int DistanceShift = 2, MaxDistance = 7, RuleShift = 5;
 
+    private const int ReplayedBit = 1, FoldsNamesBit = 2;
+
     private const int MinMatchBytes = 2;
     private const int MaxNumbersPerMatch = 10;
 
@@ -91,7 +93,7 @@ internal static class MatchFormat
     {
         var isNewEvent = (match.Index, match.Time, match.Arrival) != (previous.Index, previous.Time, previous.Arrival);
         var isNewOrigin = (match.Count, match.Channel, match.IsReplayed) != (previous.Count, previous.Channel, previous.IsReplayed)
-            || match.CorrectedSeconds != previous.CorrectedSeconds;
+            || (match.CorrectedSeconds, match.FoldsNames) != (previous.CorrectedSeconds, previous.FoldsNames);
         var head = (match.Rule << RuleShift) | (distance << DistanceShift) | (isNewOrigin ? NewOrigin : 0) | (isNewEvent ? NewEvent : 0);
         var length = BinaryForm.WriteVariable(bytes, (ulong)head);
         length += BinaryForm.WriteDifference(bytes[length..], match.Value, 0);
@@ -107,7 +109,7 @@ internal static class MatchFormat
             length += BinaryForm.WriteVariable(bytes[length..], match.Count);
             length += BinaryForm.WriteVariable(bytes[length..], (ulong)(match.Channel + 1));
             length += BinaryForm.WriteVariable(bytes[length..], (ulong)match.CorrectedSeconds);
-            bytes[length++] = match.IsReplayed ? (byte)1 : (byte)0;
+            bytes[length++] = (byte)((match.IsReplayed ? ReplayedBit : 0) | (match.FoldsNames ? FoldsNamesBit : 0));
         }
 
         return length;
@@ -127,7 +129,9 @@ internal static class MatchFormat
         var count = (uint)reader.ReadVariable();
         var channel = (short)(ReadUpTo(ref reader, short.MaxValue) - 1);
         var corrected = ReadUpTo(ref reader, int.MaxValue);
-        return match with { Count = count, Channel = channel, CorrectedSeconds = corrected, IsReplayed = reader.ReadFlag() };
+        var flags = ReadUpTo(ref reader, ReplayedBit | FoldsNamesBit);
+        match = match with { IsReplayed = (flags & ReplayedBit) != 0, FoldsNames = (flags & FoldsNamesBit) != 0 };
+        return match with { Count = count, Channel = channel, CorrectedSeconds = corrected };
     }
 
     private static int ReadUpTo(ref BinaryFormReader reader, int max) =>

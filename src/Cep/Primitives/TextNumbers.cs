@@ -14,6 +14,18 @@ internal sealed class TextNumbers
     private readonly Dictionary<byte[], long>.AlternateLookup<ReadOnlySpan<byte>> _known =
         new Dictionary<byte[], long>(new KeyComparer()).GetAlternateLookup<ReadOnlySpan<byte>>();
 
+    /// <summary>Gets or sets whether the current event has names whose letter case does not count.</summary>
+    public bool FoldsNames { get; set; }
+
+    /// <summary>Returns the number of a name in the current event.</summary>
+    public long OfName(ReadOnlySpan<byte> name)
+    {
+        if (!FoldsNames) return Of(name);
+        var room = CaseFolding.BytesMaxFor(name.Length);
+        var folded = room <= 2 * LengthMax ? stackalloc byte[room] : new byte[room];
+        return Of(folded[..WindowsNames.Fold(name, folded)]);
+    }
+
     /// <summary>Returns the number of a text.</summary>
     public long Of(ReadOnlySpan<byte> text)
     {

@@ -63,8 +63,7 @@ internal sealed class ScheduleCompiler(RuleDefinition rule, Dialect dialect, Act
 
         try
         {
-            // The trace takes slots too, so a search that is valid with it is valid without.
-            var query = new ScheduledQuery(rule, new(AnyTime), tracesAfter: schedule.Into is null ? 0 : null);
+            var query = Parse();
             // A name without a dot may well be a label, so it only gets a warning.
             if (query.KeyLabels.FirstOrDefault(name => name.Contains('.', StringComparison.Ordinal)) is { } unknown)
                 throw new ScheduleException("key", $"there is no field '{unknown}'. For a label, write labels.{unknown}");
@@ -76,6 +75,35 @@ internal sealed class ScheduleCompiler(RuleDefinition rule, Dialect dialect, Act
             return null;
         }
     }
+
+    // The errors of feature level 4 are replicated, so only a search that is valid at level 5 gets past them.
+    private ScheduledQuery Parse()
+    {
+        try
+        {
+            return Parse(isExact: false);
+        }
+        catch (ScheduleException) when (rule.Schedule!.Search.Contains("lookup", StringComparison.OrdinalIgnoreCase))
+        {
+            if (TryParseExact() is { } query) return query;
+            throw;
+        }
+    }
+
+    private ScheduledQuery? TryParseExact()
+    {
+        try
+        {
+            return Parse(isExact: true);
+        }
+        catch (ScheduleException)
+        {
+            return null;
+        }
+    }
+
+    // The trace takes slots too, so a search that is valid with it is valid without.
+    private ScheduledQuery Parse(bool isExact) => new(rule, new(AnyTime) { IsExact = isExact }, rule.Schedule!.Into is null ? 0 : null);
 
     private static string SuggestKey(string search)
     {

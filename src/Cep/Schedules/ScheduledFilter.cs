@@ -21,7 +21,7 @@ public static class ScheduledFilter
 
     /// <summary>Returns the names in the key of a valid scheduled rule that are no column or field, and so are read as labels.</summary>
     public static IReadOnlyList<string> KeyLabelsOf(RuleDefinition rule) =>
-        new ScheduledQuery(rule, new(ScheduleCompiler.AnyTime), tracesAfter: null).KeyLabels;
+        new ScheduledQuery(rule, new(ScheduleCompiler.AnyTime) { IsExact = true }, tracesAfter: null).KeyLabels;
 
     /// <summary>Returns the filter in the rule language; null if there is none, or if it needs a time.</summary>
     internal static string? ConditionOf(RuleSchedule schedule, long? now)

@@ -10,6 +10,7 @@ internal sealed class ScheduledQuery
 
     private readonly RuleDefinition _rule;
     private readonly List<int> _skippedReasons = [];
+    private int _keysReason;
 
     /// <summary>Parses the search.</summary>
     /// <param name="rule">A rule with a schedule.</param>
@@ -26,7 +27,11 @@ internal sealed class ScheduledQuery
         Filter = ParseFilter(pipe < 0 ? text : text[..pipe], context);
         var since = now - (rule.Schedule.OverSeconds * Second);
         context = context with { Span = StageSyntax.SpanFor(since, now, Filter), Range = StageSyntax.RangeFor(since, now, Filter) };
-        var scope = new StageScope(context) { OptionalKeys = [.. rule.Key.Where(name => name.EndsWith('?')).Select(name => name[..^1])] };
+        var scope = new StageScope(context)
+        {
+            OptionalKeys = [.. rule.Key.Where(name => name.EndsWith('?')).Select(name => name[..^1])],
+            LaterNames = rule.Key,
+        };
         if (tracesAfter is { } position) scope.Trace = new(scope, position) { RecentSince = recentSince };
         var stages = pipe < 0 ? [] : ParseStages(text, pipe, scope);
         AddKeyStage(scope);
@@ -51,6 +56,16 @@ internal sealed class ScheduledQuery
 
     /// <summary>Returns how many rows of a finished run lacked a column of the key.</summary>
     public long CountSkipped(StageRun run) => _skippedReasons.Sum(reason => run.Omitted[reason]);
+
+    /// <summary>Returns how many keys a finished run of a rule without <c>into</c> has, including those beyond its page.</summary>
+    public long CountKeys(StageRun run) => run.Omitted[_keysReason];
+
+    /// <summary>Returns sentences on the lookups of a finished run.</summary>
+    public List<string> DescribeLookups(StageRun run) =>
+    [
+        .. Plan.Scope.Readings,
+        .. from reason in Plan.Scope.NearMatches where run.Omitted[reason] > 0 select $"{Plan.Scope.Omissions[reason]}: some.",
+    ];
 
     private static EventFilter? ParseFilter(string typed, StageContext context)
     {
@@ -128,6 +143,8 @@ internal sealed class ScheduledQuery
         scope.Project([.. keys.DistinctBy(key => key.Name)], at: 0);
         scope.Order = new([.. KeySlots.Select(slot => new OrderKey(slot, IsDescending: false, IsStrict: true))]);
         scope.Collect("the key", weight => new GroupedRows(grouping) { WeightMax = weight });
+        _keysReason = scope.Omission("Keys");
+        scope.Steps.Add(row => ++row.Omitted[_keysReason] > 0);
     }
 }
 

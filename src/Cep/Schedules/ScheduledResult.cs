@@ -66,6 +66,9 @@ public sealed record ScheduledResult
     /// <summary>Gets the number of keys, or of rows in the table.</summary>
     public int Count { get; internal init; }
 
+    /// <summary>Gets how many keys have no row here, because of a limit. Below feature level 5, such a run fails instead.</summary>
+    public int KeysLeftOut => Rows.IsEmpty ? 0 : Count - Rows.Length;
+
     /// <summary>Gets how many rows were left out because they lack a column of the key.</summary>
     public long Skipped { get; internal init; }
 
@@ -77,6 +80,9 @@ public sealed record ScheduledResult
 
     /// <summary>Gets how many earlier periods have late events but no result, because of a limit.</summary>
     public long Unsearched { get; internal init; }
+
+    /// <summary>Gets how its lookups were read, and what they nearly matched. That is not in the binary form.</summary>
+    public IEnumerable<string> LookupNotes { get; internal init; } = [];
 
     internal ImmutableArray<ScheduledRow> Rows { get; init; } = [];
 

@@ -40,6 +40,7 @@ public sealed class ScheduledSearch : ICompiledSearch
         Lists = [.. query.Plan.Lists.Except(Lookups).Union(query.Filter?.Lists ?? [])];
         PatternBytes = (query.Filter?.Cost.Bytes ?? 0) + query.Plan.Scope.PatternBytes;
         ReadsAssets = query.Plan.ReadsAssets;
+        NeedsExactStages = query.Plan.Context.IsExact;
         var isFixed = query.Filter?.Lists.Any() == false && ScheduledFilter.ConditionOf(Schedule, now: null) is not null;
         FixedFilter = isFixed ? query.Filter : null;
     }
@@ -58,6 +59,9 @@ public sealed class ScheduledSearch : ICompiledSearch
 
     /// <summary>Gets whether it reads the assets.</summary>
     public bool ReadsAssets { get; }
+
+    /// <summary>Gets whether it is valid only from feature level 5 on.</summary>
+    public bool NeedsExactStages { get; }
 
     /// <summary>Gets the condition before the stages if it means the same in every run; otherwise null.</summary>
     public EventFilter? FixedFilter { get; }
@@ -133,7 +137,8 @@ public sealed class ScheduledSearch : ICompiledSearch
     {
         try
         {
-            return new ScheduledQuery(Definition, new(ScheduleCompiler.AnyTime) { Tables = tables }, tracesAfter: null).Plan.Fields;
+            var context = new StageContext(ScheduleCompiler.AnyTime) { Tables = tables, IsExact = NeedsExactStages };
+            return new ScheduledQuery(Definition, context, tracesAfter: null).Plan.Fields;
         }
         catch (ScheduleException)
         {
@@ -148,26 +153,31 @@ public sealed class ScheduledSearch : ICompiledSearch
         var late = new LatePeriods(Definition, now, inputs.MissedRuns);
         var isRelative = ScheduledFilter.ConditionOf(Schedule, now: null) is null;
         var filter = isRelative ? null : new ScheduledQuery(Definition, inputs.Context, tracesAfter: null).Filter;
-        var searchedUntil = long.MaxValue;
+        var (searchedUntil, leftOut) = (long.MaxValue, 0);
         foreach (var age in late.Find(filter, inputs.Context, scan, pace))
         {
             var earlier = RunPeriod(inputs, age, searchedUntil, scan, pace);
             if (earlier.Failure is not null || earlier.IsUntraced) late.Unsearched++;
             else late.Add(earlier.Rows, age);
+            leftOut = Math.Max(leftOut, earlier.KeysLeftOut); // Periods overlap, and so do their keys.
             searchedUntil = now - age;
         }
 
         if (searchedUntil < now && !current.Rows.IsEmpty) current = RunPeriod(inputs, age: 0, searchedUntil, scan, pace);
         late.Add(current.Rows, age: 0);
+        leftOut = Math.Max(leftOut, current.KeysLeftOut);
         current = current with { TooLate = late.TooLate, Unsearched = late.Unsearched };
 
-        // Late rows must not fail the run, so the oldest make room.
-        for (var rows = late.RowsAfter(inputs.NewAfter); ; rows.RemoveAt(0))
+        // Too many rows must not fail the run, so the oldest make room, and then the last keys.
+        for (var rows = late.RowsAfter(inputs.NewAfter); ;)
         {
-            if (rows.Count <= RuleSchedule.MaxAlarmRows && FitInPost(current with { Count = rows.Count, Rows = [.. rows] }) is var result
-                && (result.Failure is null || rows[0].LastAge == 0))
+            if (rows.Count <= RuleSchedule.MaxAlarmRows
+                && FitInPost(current with { Count = rows.Count + (rows.Count > 0 ? leftOut : 0), Rows = [.. rows] }) is var result
+                && (result.Failure is null || rows.Count <= 1))
                 return result;
-            current = current with { Unsearched = current.Unsearched + 1 };
+            if (rows[0].LastAge == 0) leftOut++;
+            else current = current with { Unsearched = current.Unsearched + 1 };
+            rows.RemoveAt(rows[0].LastAge == 0 ? rows.Count - 1 : 0);
         }
     }
 
@@ -198,9 +208,14 @@ public sealed class ScheduledSearch : ICompiledSearch
             var stages = new StageRun(query.Plan, maxRows, from: null, pace);
             scan(WithoutExceptions(query.Filter, inputs), query.Plan, stages, range);
             var rows = stages.Finish();
-            if (rows.Following is not null) return ScheduledResult.Failed(SearchFailure.TooManyRows, $"the limit is {maxRows}");
-            var result = Schedule.Into is { } table ? ToTable(table, query, rows.Sorted) : ToAlarmRows(query, rows.Sorted);
-            return result.Failure is null ? result with { Skipped = query.CountSkipped(stages) } : result;
+            if (rows.Following is not null && (Schedule.Into is not null || !inputs.Context.IsByEventTime))
+                return ScheduledResult.Failed(SearchFailure.TooManyRows, $"the limit is {maxRows}");
+            var result = Schedule.Into is { } table
+                ? ToTable(table, query, rows.Sorted)
+                : ToAlarmRows(query, [.. rows.Sorted], (int)query.CountKeys(stages));
+            return result.Failure is null
+                ? result with { Skipped = query.CountSkipped(stages), LookupNotes = query.DescribeLookups(stages) }
+                : result;
         }
         catch (ScheduleException invalid)
         {
@@ -212,7 +227,7 @@ public sealed class ScheduledSearch : ICompiledSearch
         }
     }
 
-    private static ScheduledResult ToAlarmRows(ScheduledQuery query, IEnumerable<FieldValue[]> sorted)
+    private static ScheduledResult ToAlarmRows(ScheduledQuery query, List<FieldValue[]> sorted, int keys)
     {
         // Two groups have one key if their values differ only in type, or after the length of a key field.
         var origins = new OrderedDictionary<byte[], RowOrigin?>(new KeyComparer());
@@ -224,7 +239,8 @@ public sealed class ScheduledSearch : ICompiledSearch
             origins[key] = origin is null ? earlier : earlier?.Merge(origin) ?? origin;
         }
 
-        return new() { Count = origins.Count, Rows = [.. origins.Select(one => new ScheduledRow(one.Key, one.Value))] };
+        var count = origins.Count + keys - sorted.Count;
+        return new() { Count = count, Rows = [.. origins.Select(one => new ScheduledRow(one.Key, one.Value))] };
     }
 
     private static ScheduledResult ToTable(string name, ScheduledQuery query, IEnumerable<FieldValue[]> sorted)

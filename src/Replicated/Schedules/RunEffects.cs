@@ -44,7 +44,10 @@ internal sealed class RunEffects(
         foreach (var one in raised) correlation.OnScheduledAlarm(one, isCounted: countsUntraced || !one.Alarm.Events.IsEmpty);
         _confirmed.Add();
         _tooLate.Add(result.TooLate);
-        var remark = result.IsUntraced ? "its alarms list no events, because tracing them exceeded the memory limit"
+        if (result.KeysLeftOut > 0) rule = Report(rule, search, SearchFailure.TooManyRows, now);
+        var remark = result.KeysLeftOut > 0
+            ? Invariant($"keys beyond the first {result.Count - result.KeysLeftOut} raised no alarms: {result.KeysLeftOut}")
+            : result.IsUntraced ? "its alarms list no events, because tracing them exceeded the memory limit"
             : result.Unsearched > 0 ? Invariant($"periods or rows of late events were left out at a limit: {result.Unsearched}")
             : result.TooLate > 0 ? Invariant($"events that were more than a day late were left out: {result.TooLate}")
             : null;
@@ -54,6 +57,24 @@ internal sealed class RunEffects(
 
     /// <summary>Ends the open run of a rule without a result, or records that one cannot begin.</summary>
     public RuleRuns Fail(RuleRuns rule, ScheduledSearch search, SearchFailure cause, string detail, long now)
+    {
+        rule = Report(rule, search, cause, now);
+        _failed.Add();
+        var run = new ScheduleRun(RunSources.TimeOf(rule.Open?.Time ?? now), RunOutcome.Failed, Reason: $"{cause.Describe()} ({detail})");
+        if (rule.Open is null) return rule with { Last = run };
+        // Any other cause can lie in the range itself, which would then only grow.
+        var keepsRange = cause is SearchFailure.Unconfirmed or SearchFailure.Busy or SearchFailure.OtherVersions
+            || (cause == SearchFailure.Timeout && domain.Has(Feature.EventTimes)); // The next runs search fewer late periods.
+        return keepsRange && rule.MissedRuns < MaxMissedRuns
+            ? End(rule, run) with { Cursor = rule.Cursor, MissedRuns = rule.MissedRuns + 1 }
+            : End(rule, run);
+    }
+
+    private static RuleRuns End(RuleRuns rule, ScheduleRun run) =>
+        rule with { Cursor = rule.Open!.End, Open = null, Last = run, Retries = 0, MissedRuns = 0 };
+
+    /// <summary>Raises or revises the alarm for the runs that lack some or all of their result.</summary>
+    private RuleRuns Report(RuleRuns rule, ScheduledSearch search, SearchFailure cause, long now)
     {
         var quietTime = Math.Max(MinQuietTime, 2 * search.Schedule.EverySeconds * Second);
         var failures = rule.Failures is { } earlier && earlier.Cause == cause && now - earlier.Last <= quietTime
@@ -66,20 +87,8 @@ internal sealed class RunEffects(
             correlation.OnAlarm(SearchFailures.AlarmFor(rule.Id, failures, closes: now + quietTime));
         }
 
-        _failed.Add();
-        var run = new ScheduleRun(RunSources.TimeOf(rule.Open?.Time ?? now), RunOutcome.Failed, Reason: $"{cause.Describe()} ({detail})");
-        rule = rule with { Failures = failures };
-        if (rule.Open is null) return rule with { Last = run };
-        // Any other cause can lie in the range itself, which would then only grow.
-        var keepsRange = cause is SearchFailure.Unconfirmed or SearchFailure.Busy or SearchFailure.OtherVersions
-            || (cause == SearchFailure.Timeout && domain.Has(Feature.EventTimes)); // The next runs search fewer late periods.
-        return keepsRange && rule.MissedRuns < MaxMissedRuns
-            ? End(rule, run) with { Cursor = rule.Cursor, MissedRuns = rule.MissedRuns + 1 }
-            : End(rule, run);
+        return rule with { Failures = failures };
     }
-
-    private static RuleRuns End(RuleRuns rule, ScheduleRun run) =>
-        rule with { Cursor = rule.Open!.End, Open = null, Last = run, Retries = 0, MissedRuns = 0 };
 
     private bool LeadsToBlocks(string id) => correlation.Rules.WithSources(actsWithoutApproval).Any(rule => rule.Id == id);
 

@@ -59,7 +59,7 @@ public sealed class RulesCommandTests : IDisposable
         foreach (var stored in new[] { meant, ambiguous })
         {
             var errors = new ConfigErrors();
-            Assert.Equal((stored, true), (ConditionFiles.AdmitRules("rules", stored, stored, errors), errors.None));
+            Assert.Equal((stored, true), (ConditionFiles.AdmitRules("rules", stored, Cep.RuleSet.Empty, stored, errors), errors.None));
         }
     }
 
@@ -70,7 +70,7 @@ public sealed class RulesCommandTests : IDisposable
     public void An_edit_does_not_change_what_a_stored_inequality_means(string edited, bool isRefused)
     {
         var errors = new ConfigErrors();
-        ConditionFiles.AdmitRules("rules", With(edited), With("user.name != root"), errors);
+        ConditionFiles.AdmitRules("rules", With(edited), Cep.RuleSet.Empty, With("user.name != root"), errors);
         Assert.Equal(isRefused ? 1 : 0, errors.Items.Count(one => one.Message.Contains("write not user.name", StringComparison.Ordinal)));
 
         static string With(string where) => Guessing.Replace("event.outcome == failure", where, StringComparison.Ordinal);

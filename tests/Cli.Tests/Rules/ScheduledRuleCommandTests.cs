@@ -43,6 +43,23 @@ public sealed class ScheduledRuleCommandTests
         Assert.Matches("\\A{\"rule\":\"spray\".*\"count\":5,.*\n\\z", backtest.Output);
     }
 
+    [Fact]
+    public async Task A_backtest_notes_keys_beyond_the_limit_and_near_matches()
+    {
+        const string Both = """
+            rules:
+              - {id: a, version: 1, title: T, every: 1m, over: 1m, key: [k], into: t, search: '| stats count by user.name | eval k = "U1"
+                  | dedup k'}
+              - {id: b, version: 1, title: T, every: 1m, over: 1m, key: [user.name], search: 'failed | lookup t user.name'}
+            """;
+        using var directory = new TemporaryDirectory();
+        var lines = Enumerable.Range(1, 103).Select(number => Line.Replace("{n}", $"{number}", StringComparison.Ordinal));
+        var (log, rules) = (directory.Write("log", string.Join('\n', lines)), directory.Write("rules", Both));
+        var (_, output, error) = await InProcess.RunAsync("rules", "backtest", "--input", log, "--rules", rules, "--json");
+        Assert.Equal(100, output.Count('\n'));
+        Assert.Matches("(?s)the last 3 raised no alarms.*b: Rows that have no match in the table t.*letter case", error);
+    }
+
     [Theory]
     [InlineData("search: 'a | stat count', every: 1h, over: 1h", "search: column 3: no stage follows")]
     [InlineData("search: 'a | stats count by host.name', every: 1h, over: 1h", "key: there is no column 'source.ip'")]
@@ -83,11 +100,51 @@ public sealed class ScheduledRuleCommandTests
     [InlineData("a | stats count | eval scope=\"all\"", "key: [scope]")]
     [InlineData("a | lookup owners user.name", "key: [owner.team]")]
     [InlineData("a | stats count by tenant", "key: [tenant]")]
+    [InlineData("a | stats count by user.name | lookup owners user AS user.name | where team == ops", "key: [user.name]")]
+    [InlineData("a earliest=-1h | where _time > now() - 1h | stats count by host.name | where count > 0", "key: [host.name]")]
+    [InlineData("a | stats count as n by host.name | where n < 2 and not n == 0", "key: [host.name]")]
+    [InlineData("a | stats dc(user.name) as n, count(x > 1) as m by host.name | where n < 1 or m == 0", "key: [host.name]")]
+    [InlineData("a | stats count as n | where n < 1 | eval scope=\"all\"", "key: [scope]")]
+    [InlineData("a | timechart span=10m count as n by host.name | where n < 1", "key: [host.name]")]
+    [InlineData("a | stats max(_time) as last by host.name | where last < now() - 50m", "key: [host.name]")]
     public async Task A_sound_rule_gets_no_warning(string search, string key)
     {
         var (code, error) = await TestAsync(search, key);
         Assert.True(code != 2, error);
         Assert.DoesNotContain("Warning", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("a | stats count() as n by host.name | where n < 1", "has no row")]
+    [InlineData("a | stats count by host.name | rename count as n | fillnull n | where not n >= 1", "has no row")]
+    [InlineData("a | top host.name | eval gone = if(count == 0, 1, 0) | where gone == 1", "has no row")]
+    [InlineData("user.name:* | stats dc(user.name) as n by host.name | where n > 9 or isnull(n)", "has no row")]
+    [InlineData("a | timechart span=1h count as n by host.name | where n == 0", "Write over: 2h")]
+    [InlineData("a | timechart span=1d count by host.name", "intervals of 1d")]
+    [InlineData("a earliest=-2h", "up to 2h ago")]
+    [InlineData("a earliest=@d", "searches only the last 1h")]
+    [InlineData("a | where @timestamp > now-1d", "searches only the last 1h")]
+    [InlineData("a earliest=-5m", "leaves only 5m")]
+    [InlineData("a latest=-1h", "leaves nothing")]
+    [InlineData("a | where _time > now() - 1d", "always true")]
+    [InlineData("a | stats max(_time) as last by host.name | eval age = now() - last | where age > 1h", "never true")]
+    public async Task A_rule_that_cannot_do_what_it_says_is_refused(string search, string expected)
+    {
+        var (code, error) = await TestAsync(search, "key: [host.name]");
+        Assert.Equal(2, code);
+        Assert.Contains(expected, error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("every: 60m, over: 5m", 0)]
+    [InlineData("every: 1h, over: 1h", 1)]
+    public void A_rule_that_the_domain_has_is_not_refused(string stored, int refusals)
+    {
+        var (text, errors) = (With("every: 1h, over: 5m"), new Configuration.ConfigErrors());
+        Admin.ConditionFiles.AdmitRules("rules", text, Massif.RuleFiles.RuleFile.Parse("rules", text, errors)!, With(stored), errors);
+        Assert.Equal(refusals, errors.Items.Count(error => error.Message.EndsWith("every: 5m, or over: 1h", StringComparison.Ordinal)));
+
+        static string With(string times) => $"rules: [{{id: a, version: 1, title: T, key: [host.name], search: a, {times}}}]";
     }
 
     [Theory]

@@ -32,7 +32,7 @@ public sealed class ScheduledSearchTests
         await Wait.UntilAsync(async () => (await ListAsync()).Contains("too many rows", StringComparison.Ordinal), () => alarms);
         await Wait.UntilAsync(async () => FindSpread(await ListAsync()).Contains("\"revision\":2", StringComparison.Ordinal), () => alarms);
         Assert.Contains("\"count\":3", FindSpread(alarms), StringComparison.Ordinal);
-        Assert.Matches("flood .*failed: it returned too many rows", await RunAsync("rules", "runs"));
+        Assert.Matches("flood .*keys beyond the first 100 raised no alarms", await RunAsync("rules", "runs"));
 
         static string FindSpread(string lines) =>
             Assert.Single(lines.Split('\n'), line => line.Contains("\"rule\":\"spread\"", StringComparison.Ordinal));

@@ -27,6 +27,18 @@ public sealed class LatePeriodTests : IDisposable
         Assert.Equal(alarms, rig.Alarms.Count);
     }
 
+    [Fact]
+    public async Task The_first_run_after_an_outage_does_not_widen_the_window()
+    {
+        await DeployAsync();
+        _rig.Wait(8 * Hour);
+        for (var hours = 6; hours > 0; hours -= 2) _rig.Send(["ann"], ageSeconds: hours * Hour);
+        _rig.Send(["bob", "bob", "bob"], ageSeconds: 3 * Hour);
+        await _rig.ConfirmAsync();
+        await _rig.RunAfterAsync();
+        Assert.Equal("bob", Assert.Single(_rig.Alarms).Key[0].Value);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

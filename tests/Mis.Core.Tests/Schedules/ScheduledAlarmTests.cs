@@ -139,15 +139,30 @@ public sealed class ScheduledAlarmTests : IDisposable
         Assert.Equal(RunOutcome.Skipped, _rig.LastRun()!.Outcome);
     }
 
-    [Fact]
-    public async Task Too_many_keys_raise_one_alarm_whose_revisions_become_rare()
+    [Theory]
+    [InlineData(FeatureLevels.Newest, RuleSchedule.MaxAlarmRows, "beyond the first 100 raised no alarms: 20")]
+    [InlineData(FeatureLevels.Level4, 0, "(the limit is 100)")]
+    public async Task Too_many_keys_raise_the_first_alarms_and_one_whose_revisions_become_rare(int level, int raised, string reason)
     {
-        _rig.Send(Enumerable.Range(0, RuleSchedule.MaxAlarmRows + 1).Select(number => $"user{number}"));
-        Assert.Null(_rig.Deploy(Rule(Counts)));
-        for (var run = 0; run < 7; run++) await _rig.RunAfterAsync(run == 0 ? 0 : 10);
-        var alarm = Assert.Single(_rig.Alarms);
+        using var rig = new ScheduleRig(level);
+        rig.Send(Enumerable.Range(0, RuleSchedule.MaxAlarmRows + 20).Select(number => $"user{number}"));
+        Assert.Null(rig.Deploy(Rule(Counts)));
+        for (var run = 0; run < 7; run++) await rig.RunAfterAsync(run == 0 ? 0 : 10);
+        Assert.Equal(raised + 1, rig.Alarms.Count);
+        Assert.EndsWith(reason, rig.LastRun()!.Reason, StringComparison.Ordinal);
+        var alarm = Assert.Single(rig.Failures);
         Assert.Equal(("massif-search-failed", "r", 3, 4L), (alarm.RuleId, alarm.Key[0].Value, alarm.Revision, alarm.Count));
         Assert.EndsWith("too many rows", alarm.Title, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("{id: r, version: 1, title: T, key: [host.name], all_of: [{where: a, count: 2, window_seconds: 5}, {where: b}]}")]
+    [InlineData("{id: r, version: 1, title: T, key: [n], every: 1h, over: 1h, into: t, search: '| stats count by n | lookup t k as n'}")]
+    public void Newer_forms_need_level_5(string rule)
+    {
+        using var old = new ScheduleRig(FeatureLevels.Level4);
+        Assert.Contains("requires feature level 5", old.Deploy($"  - {rule}\n")?.Message, StringComparison.Ordinal);
+        Assert.Null(_rig.Deploy($"  - {rule}\n"));
     }
 
     [Fact]

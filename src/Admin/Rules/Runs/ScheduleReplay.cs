@@ -108,6 +108,9 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
     {
         if (rule.IsThinned) yield return $"{rule.Id} ran less often than it would in a domain, because its ranges overlap so much.";
         if (rule.HasDropped) yield return $"{rule.Id} searched only the newest {MaxBytes >> 20} MiB of its range.";
+        if (rule.KeysLeftOut > 0)
+            yield return $"{rule.Id} returned too many keys. In one run, the last {rule.KeysLeftOut:N0} raised no alarms.";
+        foreach (var note in rule.LookupNotes) yield return $"{rule.Id}: {note}";
         if (rule.HasSkipped) yield return $"{rule.Id} skipped rows that lack a column of its key.";
         if (rule.Search.ReadsAssets) yield return $"{rule.Id} ran without the assets.";
         if (rule.MissingTable is { } table) yield return $"{rule.Id} ran without the table or list {table}.";
@@ -132,6 +135,8 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
             new(context, newAfter), (where, _, stages, range) => rule.Scan(range, newAfter, where, stages), _ => { });
         rule.Cursor = _position;
         rule.HasSkipped |= result.Skipped > 0;
+        rule.LookupNotes.UnionWith(result.LookupNotes);
+        rule.KeysLeftOut = Math.Max(rule.KeysLeftOut, result.KeysLeftOut);
         rule.IsThinned |= result.Unsearched > 0;
         if (result.Failure is not null)
         {
@@ -176,6 +181,10 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         public bool IsThinned { get; set; }
 
         public bool HasSkipped { get; set; }
+
+        public SortedSet<string> LookupNotes { get; } = new(StringComparer.Ordinal);
+
+        public int KeysLeftOut { get; set; }
 
         public string? MissingTable { get; set; }
 
