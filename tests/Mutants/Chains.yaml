@@ -208,3 +208,10 @@
   replicas: 4
   violates: [EqualAlarms, EqualState]
   seed: 10
+
+- name: A step ignores its own window
+  patches:
+    - file: src/Cep/Definitions/WithOwnWindows.cs
+      find: ' && items[first].Time > items[i].Time - (step.WindowSeconds * Second)'
+      replace: ''
+  test: CorrelationTests.A_nested_count_has_its_own_timespan_and_groups

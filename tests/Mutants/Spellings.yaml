@@ -48,3 +48,10 @@
       find: 'other is null || output.IsSuppressed('
       replace: 'other is null || key.IsEmpty && output.IsSuppressed('
   test: TwoSensorTests.An_excepted_alarm_takes_no_other_spelling
+
+- name: The cases of a Windows account count apart
+  patches:
+    - file: src/Cep/Engine/CorrelationEngine.cs
+      find: 'table.Rule.NameParts != 0'
+      replace: 'table.Rule.NameParts < 0'
+  test: CorrelationTests.A_Windows_account_is_one_in_any_case

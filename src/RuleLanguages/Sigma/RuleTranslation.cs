@@ -9,9 +9,7 @@ namespace Massif.RuleLanguages.Sigma;
 /// <summary>Translates the rules for single events.</summary>
 /// <param name="catalog">What the parsers give.</param>
 /// <param name="pipelines">The pipelines in their order.</param>
-/// <param name="filters">What is added to the rules.</param>
-internal sealed class RuleTranslation(
-    SourceCatalog catalog, IReadOnlyList<SigmaPipeline> pipelines, IReadOnlyList<SigmaFilter> filters)
+internal sealed class RuleTranslation(SourceCatalog catalog, IReadOnlyList<SigmaPipeline> pipelines)
 {
     /// <summary>Translates a rule.</summary>
     public void Translate(SigmaDocument document)
@@ -21,8 +19,7 @@ internal sealed class RuleTranslation(
         document.Accept(source, "", null);
         try
         {
-            foreach (var filter in filters.Where(filter => filter.IsFor(rule)))
-                rule = rule with { Condition = new AllOf([rule.Condition, filter.Condition]) };
+            foreach (var filter in document.Filters) rule = rule with { Condition = new AllOf([rule.Condition, filter.Condition]) };
             rule = Apply(rule);
             var written = RuleWriter.Condition(rule, catalog);
             if (written.Where.Length == 0)
@@ -41,13 +38,23 @@ internal sealed class RuleTranslation(
         }
     }
 
-    /// <summary>Returns the name in Massif of a field in the events of a rule.</summary>
-    public string FieldOf(SigmaRule rule, string field)
+    /// <summary>Returns the name in Massif of a field in the events of an active rule.</summary>
+    /// <exception cref="SigmaException">They have no such field, or several.</exception>
+    public string FieldOf(SigmaDocument document, string field)
     {
         // Pipelines add conditions before the one that is there, so the field stays in the last part.
-        var found = Apply(rule with { Condition = new Test(field, [new ExistsValue(true)]) }).Condition;
+        var found = Apply(document.Rule! with { Condition = new Test(field, [new ExistsValue(true)]) }).Condition;
         while (found is AllOf { Parts: [.., var last] }) found = last;
-        return ConditionWriter.NameOf(found.Tests.First().Field).Field;
+        var writer = new ConditionWriter(catalog, document.Result.Datasets);
+        var given = found.Tests.Where(test => test.Values is [ExistsValue] && writer.Write(test) is Condition)
+            .Select(test => ConditionWriter.NameOf(test.Field).Field).Distinct().ToList();
+        return given switch
+        {
+            [var only] => only,
+            [var mapped, var own] when own == $"labels.{field.Replace(" ", "", StringComparison.Ordinal)}" => mapped, // Of Windows.
+            [] => throw new SigmaException($"no parser provides {field} for {document.Result.Source}") { LacksSource = true },
+            _ => throw new SigmaException($"'{field}' can be in several fields; name one of {string.Join(", ", given)}"),
+        };
     }
 
     /// <summary>Checks a definition as replicas do.</summary>

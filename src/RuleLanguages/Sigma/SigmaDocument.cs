@@ -4,9 +4,22 @@ using Massif.RuleLanguages.Sigma.Model;
 namespace Massif.RuleLanguages.Sigma;
 
 /// <summary>One document of a Sigma file on its way: what it is, and what became of it so far.</summary>
+/// <param name="text">Its file.</param>
 /// <param name="result">What is known before it is read.</param>
-internal sealed class SigmaDocument(TranslatedRule result)
+internal sealed class SigmaDocument(RuleText text, TranslatedRule result)
 {
+    /// <summary>Gets its file.</summary>
+    public RuleText Text => text;
+
+    /// <summary>Gets its ID as it is written, even if the rest has a mistake; empty if it has none.</summary>
+    public string Id { get; init; } = "";
+
+    /// <summary>Gets the same for its name.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>Gets the filters that are added to its rule.</summary>
+    public List<SigmaFilter> Filters { get; } = [];
+
     /// <summary>Gets or sets the rule for single events; null if it is something else.</summary>
     public SigmaRule? Rule { get; set; }
 

@@ -17,12 +17,12 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
     /// <returns>For each rule in the files what became of it, in their order.</returns>
     public IReadOnlyList<TranslatedRule> Translate(IEnumerable<RuleText> files)
     {
-        var read = files.SelectMany(Read, (file, document) => (file.Origin, Document: document)).ToList();
-        var documents = read.ConvertAll(one => one.Document);
-        var rules = new RuleTranslation(catalog, pipelines, [.. documents.Select(document => document.Filter).OfType<SigmaFilter>()]);
+        var documents = files.SelectMany(Read).ToList();
+        var names = new RuleNames(documents);
+        foreach (var document in documents.Where(document => document.Filter is not null)) AddFilter(document, documents, names);
+        var rules = new RuleTranslation(catalog, pipelines);
         foreach (var document in documents.Where(document => document.Rule is not null)) rules.Translate(document);
-        var correlations = new CorrelationTranslation(documents, rules);
-        foreach (var document in documents.Where(document => document.Correlation is not null)) correlations.Translate(document);
+        new CorrelationTranslation(names, rules).Translate(documents.Where(document => document.Correlation is not null));
         foreach (var document in documents)
         {
             var isOnlyUsedByOthers = document.Result is { State: RuleState.Active, Definition: null };
@@ -38,21 +38,42 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
             document.Refuse(RuleState.NotUnderstood, $"duplicates the ID of a rule in {ids[definition.Id]}");
         }
 
-        return [.. read.Select(one => one.Document.Result with { Origin = one.Origin })];
+        return [.. documents.Select(document => document.Result with { Origin = document.Text.Origin })];
+    }
+
+    private static void AddFilter(SigmaDocument document, List<SigmaDocument> documents, RuleNames names)
+    {
+        var filter = document.Filter!;
+        try
+        {
+            var named = filter.Rules.Select(name => names.Find(name, document)).OfType<SigmaDocument>().Distinct().ToList();
+            if (named.Find(one => one.Correlation is not null) is { } correlation)
+                throw new SigmaException($"'{correlation.Result.Title}' is a correlation; name the rules that it references");
+            foreach (var one in filter.Rules.Count == 0 ? documents : named)
+                if (one.Rule?.Source.Fits(filter.Source) == true) one.Filters.Add(filter);
+        }
+        catch (SigmaException wrong)
+        {
+            document.Refuse(RuleState.NotUnderstood, wrong.Message);
+        }
     }
 
     private static IEnumerable<SigmaDocument> Read(RuleText file)
     {
         var errors = new ConfigErrors();
         var documents = YamlDocument.ParseAll(file.File, file.Text, errors);
-        if (errors.Items is not [var error, ..]) return documents.Select(Read);
-        return [new(new(file.File, Path.GetFileName(file.File), "", RuleState.NotUnderstood, error.ToString(), null))];
+        if (errors.Items is not [var error, ..]) return documents.Select(map => Read(file, map));
+        return [new(file, new(file.File, Path.GetFileName(file.File), "", RuleState.NotUnderstood, error.ToString(), null))];
     }
 
-    private static SigmaDocument Read(YamlMap map)
+    private static SigmaDocument Read(RuleText file, YamlMap map)
     {
         const string unfinished = "circular reference"; // Stays only with a correlation that waits for its own result.
-        var document = new SigmaDocument(new(map.File, RuleReader.Text(map, "title"), "", RuleState.NotUnderstood, unfinished, null));
+        var document = new SigmaDocument(file, new(map.File, RuleReader.Text(map, "title"), "", RuleState.NotUnderstood, unfinished, null))
+        {
+            Id = RuleReader.Text(map, "id"),
+            Name = RuleReader.Text(map, "name"),
+        };
         try
         {
             if (map.Has("correlation")) document.Correlation = CorrelationReader.Read(map);

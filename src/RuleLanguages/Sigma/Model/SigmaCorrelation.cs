@@ -6,9 +6,9 @@ namespace Massif.RuleLanguages.Sigma.Model;
 /// <param name="Rules">The ids, names or titles of the other rules.</param>
 /// <param name="Group">The fields for whose values it counts separately.</param>
 /// <param name="WindowSeconds">The time in which everything must happen.</param>
-/// <param name="Condition">What must be reached.</param>
+/// <param name="Condition">What must be reached; null if it does not say.</param>
 internal sealed record SigmaCorrelation(
-    SigmaHead Head, string Type, IReadOnlyList<string> Rules, IReadOnlyList<string> Group, int WindowSeconds, CorrelationLimit Condition)
+    SigmaHead Head, string Type, IReadOnlyList<string> Rules, IReadOnlyList<string> Group, int WindowSeconds, CorrelationLimit? Condition)
 {
     /// <summary>Gets for each alias the field that it means in the events of each rule.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Aliases { get; init; } =
@@ -19,7 +19,12 @@ internal sealed record SigmaCorrelation(
 }
 
 /// <summary>What the events must reach.</summary>
-/// <param name="Least">The least number that raises an alarm; null if there is none.</param>
+/// <param name="Bound">The lower bound.</param>
+/// <param name="IsAbove">Whether the bound itself is too little.</param>
 /// <param name="Field">The field whose values are measured; empty for none.</param>
 /// <param name="Percentile">Which percentile is compared.</param>
-internal sealed record CorrelationLimit(long? Least, string Field, int Percentile);
+internal sealed record CorrelationLimit(decimal Bound, bool IsAbove, string Field, int Percentile)
+{
+    /// <summary>Gets the least whole number that is enough.</summary>
+    public decimal LeastWhole => IsAbove ? decimal.Floor(Bound) + 1 : decimal.Ceiling(Bound);
+}

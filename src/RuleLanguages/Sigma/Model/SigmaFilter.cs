@@ -5,8 +5,4 @@ namespace Massif.RuleLanguages.Sigma.Model;
 /// <param name="Source">The events for which the other rules are.</param>
 /// <param name="Rules">The ids, names or titles of those rules; empty for all.</param>
 /// <param name="Condition">What must be true too.</param>
-internal sealed record SigmaFilter(SigmaHead Head, LogSource Source, IReadOnlyList<string> Rules, Expression Condition)
-{
-    /// <summary>Returns whether it is for a rule.</summary>
-    public bool IsFor(SigmaRule rule) => rule.Source.Fits(Source) && (Rules.Count == 0 || Rules.Any(rule.Head.IsCalled));
-}
+internal sealed record SigmaFilter(SigmaHead Head, LogSource Source, IReadOnlyList<string> Rules, Expression Condition);

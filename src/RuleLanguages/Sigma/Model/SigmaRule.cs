@@ -28,9 +28,6 @@ internal sealed record SigmaHead
     /// <summary>Gets the UUID; empty if it has none.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Gets the name by which correlations know it; empty if it has none.</summary>
-    public required string Name { get; init; }
-
     /// <summary>Gets the title.</summary>
     public required string Title { get; init; }
 
@@ -54,10 +51,6 @@ internal sealed record SigmaHead
 
     /// <summary>Gets the tags, such as <c>attack.t1110</c>.</summary>
     public required IReadOnlyList<string> Tags { get; init; }
-
-    /// <summary>Returns whether a correlation or filter that names a rule like this means this one.</summary>
-    public bool IsCalled(string name) =>
-        name.Length > 0 && (name.Equals(Id, StringComparison.OrdinalIgnoreCase) || name == Name || name == Title);
 }
 
 /// <summary>A rule about single events.</summary>

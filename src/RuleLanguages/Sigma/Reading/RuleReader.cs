@@ -24,7 +24,6 @@ internal static class RuleReader
             File = map.File,
             Line = map.Line,
             Id = id.Length > 0 ? id : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(title)).AsSpan(0, 16)),
-            Name = Text(map, "name"),
             Title = title.Length <= TitleMax ? title : title[..TitleMax],
             Description = Text(map, "description"),
             Author = AuthorOf(map),
