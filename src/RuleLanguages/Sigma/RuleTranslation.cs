@@ -50,6 +50,8 @@ internal sealed class RuleTranslation(SourceCatalog catalog, IReadOnlyList<Sigma
             .Select(test => ConditionWriter.NameOf(test.Field).Field).Distinct().ToList();
         return given switch
         {
+            [var url] when UrlWriter.IsPartOfUrl(url) =>
+                UrlWriter.FieldOf(url, field, name => document.Result.Datasets.All(dataset => catalog.Gives(dataset, name))),
             [var only] => only,
             [var mapped, var own] when own == $"labels.{field.Replace(" ", "", StringComparison.Ordinal)}" => mapped, // Of Windows.
             [] => throw new SigmaException($"no parser provides {field} for {document.Result.Source}") { LacksSource = true },

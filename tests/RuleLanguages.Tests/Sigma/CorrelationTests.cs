@@ -250,6 +250,16 @@ public class CorrelationTests
         Assert.Contains(reason, rule.Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("cs-uri-stem", "url.path")]
+    [InlineData("cs-uri-query", "url.query")]
+    [InlineData("cs-uri", null)]
+    [InlineData("c-uri-extension", null)]
+    public void Only_the_named_part_of_a_URL_is_counted(string name, string? field) => Assert.Equal(
+        field,
+        Translate($"type: value_count, rules: [request], timespan: 1m, condition: {{field: {name}, gte: 2}}", Request)[^1]
+            .Definition?.Distinct);
+
     [Fact]
     public void A_group_that_the_events_lack_is_named()
     {

@@ -16,6 +16,16 @@ internal sealed class UrlWriter(Func<string, bool> gives)
     /// <summary>Returns whether this is one of the two fields.</summary>
     public static bool IsPartOfUrl(string field) => field is "url.original" or "url.extension";
 
+    /// <summary>Returns the one field that has such a part, for a correlation to count or group by.</summary>
+    /// <param name="field">One of the two fields.</param>
+    /// <param name="name">The name in Sigma that was mapped to it.</param>
+    /// <param name="allHave">Returns whether all the events have a field.</param>
+    public static string FieldOf(string field, string name, Func<string, bool> allHave) =>
+        name.EndsWith("-stem", StringComparison.Ordinal) ? Path
+        : name.EndsWith("-query", StringComparison.Ordinal) ? Query
+        : field == "url.original" && allHave(Whole) ? Whole
+        : throw new SigmaException($"no single field has {name}; use cs-uri-stem for the path, or cs-uri-query");
+
     /// <summary>Writes the test.</summary>
     public Written Write(string field, IReadOnlyList<SigmaValue> values)
     {
