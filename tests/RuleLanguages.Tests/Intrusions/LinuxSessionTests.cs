@@ -67,7 +67,7 @@ public sealed partial class LinuxSessionTests
 
         var alarms = new AlarmList();
         new CorrelationEngine(Rules).OnBatch(new("edge1", 0, 1), 1, batch.Build(), alarms);
-        return [.. alarms.Where(alarm => alarm.Severity != Severity.Low).Select(alarm => alarm.RuleId).Distinct()];
+        return [.. alarms.Where(alarm => alarm.Severity != AlarmSeverity.Low).Select(alarm => alarm.RuleId).Distinct()];
     }
 
     [GeneratedRegex(" *[;|] *")]

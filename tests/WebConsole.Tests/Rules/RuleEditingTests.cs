@@ -107,7 +107,7 @@ public sealed class RuleEditingTests
         [
             new("sshd", "authentication", "login"),
             new("massif.probe", "", ""),
-            new("windows.eventlog", "", "", "1", "Application", ""),
+            new("windows.eventlog", "", "", "1", "Application"),
         ]);
         Assert.Equal(expected, new SourceCoverage(TestRuns.ChainOf(rule, Shipped), recent, new HashSet<string>()).OfRules()["a"]);
     }
