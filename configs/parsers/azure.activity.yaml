@@ -34,7 +34,7 @@ messages:
   # Alerts of Defender for Cloud
   - pairs: json_paths
     if: {category: [Security]}
-    has: [operationName, resourceId, properties.severity | properties.eventProperties.severity]
+    has: [operationName, resourceId, properties.severity | properties.Severity | properties.eventProperties.severity]
     set: {labels.category: Security}
     fields:
       time: '@timestamp auto'
@@ -42,14 +42,14 @@ messages:
       resultType: labels.result
       properties.eventName | properties.alertDisplayName | operationName: rule.name
       resultDescription: event.reason
-      properties.severity | properties.eventProperties.severity: table vendor_alert
+      properties.severity | properties.Severity | properties.eventProperties.severity: table vendor_alert
       properties.compromisedEntity | properties.eventProperties.compromisedEntity: host.name
-      properties.userName | properties.eventProperties.userName: user.name
+      properties.userName | properties.username | properties.eventProperties.userName: user.name
       tenantId: labels.account
       resourceId: labels.resourceId
   - pairs: json_paths
     if: {category.value: [Security]}
-    has: [operationName.value, eventTimestamp, properties.severity]
+    has: [operationName.value, eventTimestamp, properties.severity | properties.Severity]
     set: {labels.category: Security}
     fields:
       eventTimestamp: '@timestamp iso'
@@ -57,9 +57,9 @@ messages:
       status.value: labels.result
       eventName.value | operationName.value: rule.name
       description: event.reason
-      properties.severity: table vendor_alert
+      properties.severity | properties.Severity: table vendor_alert
       properties.compromisedEntity: host.name
-      properties.userName: user.name
+      properties.userName | properties.username: user.name
       tenantId: labels.account
       resourceId: labels.resourceId
   - pairs: json_paths

@@ -55,7 +55,17 @@ messages:
       events.parameters[name=doc_id].value | parameters.doc_id: labels.doc_id
       events.parameters[name=visibility].value | parameters.visibility: labels.visibility
       events.parameters{} | parameters{}: labels.parameters
-  # The Alert Center
+  # The Alert Center, which also has notices about Google's service
+  - pairs: json_paths
+    if: {type: [Apps outage, Google Operations, AppMaker Default Cloud SQL setup]}
+    has: [alertId, customerId, createTime]
+    set: {host.name: '', service.name: alertcenter.googleapis.com}
+    fields:
+      createTime: '@timestamp auto'
+      type: event.code
+      alertId: labels.alert_id
+      customerId: labels.account
+      data{}: labels.parameters
   - pairs: json_paths
     has: [alertId, customerId, type, createTime]
     set: {event.category: intrusion_detection, event.action: alert, host.name: '', service.name: alertcenter.googleapis.com}
@@ -85,3 +95,5 @@ examples:
     fields: {event.outcome: failure, tags: same_attempt}
   - line: '{"alertId":"a-1","customerId":"C1","createTime":"2026-12-01T10:00:06Z","type":"Leaked password","data":{"@type":"type.googleapis.com/google.apps.alertcenter.type.AccountWarning","email":"bob@corp.example"},"metadata":{"severity":"HIGH"}}'
     fields: {event.action: alert, rule.name: Leaked password, labels.alert_severity: high, user.name: bob@corp.example}
+  - line: '{"alertId":"a-2","customerId":"C1","createTime":"2026-12-01T10:00:07Z","type":"Apps outage","data":{"@type":"type.googleapis.com/google.apps.alertcenter.type.AppsOutage"},"metadata":{"severity":"HIGH"}}'
+    fields: {event.action: api_call, event.code: Apps outage, labels.alert_severity: ''}

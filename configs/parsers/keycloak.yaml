@@ -22,7 +22,7 @@ tables:
   error:
     invalid_user_credentials: {event.action: login, event.outcome: failure}
     user_not_found: {event.action: login, event.outcome: failure, labels.invalid_user: 1}
-    user_disabled: {event.action: login, event.outcome: failure, tags: same_attempt} # A denial, not a guess
+    user_disabled: {event.action: login, event.outcome: failure} # Also after a permanent lockout, so guesses go on like this
     user_temporarily_disabled: {event.action: login, event.outcome: failure}
     '*': {event.outcome: failure}
 messages:
@@ -107,4 +107,4 @@ examples:
   - line: '2026-12-01 10:00:00,250 WARN  [org.keycloak.events] (executor-thread-1) type=LOGIN_ERROR, realmId=shop, clientId=web, userId=7, ipAddress=203.0.113.9, error=invalid_user_credentials, redirect_uri=https://app.example/, ipAddress=10.0.0.1, username=kim'
     fields: {event.action: login, event.outcome: failure, labels.ambiguous: 'true', source.ip: ''}
   - line: '2026-12-01 10:00:00,250 WARN  [org.keycloak.events] (executor-thread-1) type=LOGIN_ERROR, realmId=shop, clientId=web, userId=7, ipAddress=192.0.2.7, error=user_disabled'
-    fields: {event.action: login, event.outcome: failure, tags: same_attempt}
+    fields: {event.action: login, event.outcome: failure, tags: ''}

@@ -113,6 +113,7 @@ messages:
       ObjectId: labels.ObjectId
       ExtendedProperties[Name=RequestType].Value | RequestType: labels.RequestType
       ModifiedProperties[Name=Role.DisplayName].NewValue | [Operation=Add-RoleGroupMember].Parameters[Name=Identity].Value | [Operation=Update-RoleGroupMember].Parameters[Name=Identity].Value | [Operation=New-ManagementRoleAssignment].Parameters[Name=Role].Value: labels.role
+      RescanResult.RescanVerdict | ExtendedProperties[Name=RescanVerdict].Value | RescanVerdict: labels.RescanVerdict
       DeviceProperties[Name=OS].Value: labels.os, table os
       DeviceProperties[Name=SessionId].Value: labels.session
       Parameters[Name=UnifiedAuditLogIngestionEnabled].Value: table ingestion

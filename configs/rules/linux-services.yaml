@@ -17,7 +17,9 @@ rules:
       "*/tftp")
       or process.command_line matches
       "^([^ ]*/)?((ba|da|z)?sh( -[il]+)?$|(ba|da|z)?sh (/tmp|/var/tmp|/dev/shm)/|chmod ([ua]?[+]x|777) |wget .*http)")
-      and not process.executable like "*/node_modules/*"
+      and not process.executable like ("*/node_modules/*", "*/vendor/*")
+      and not process.command_line like ("*wget *//localhost*", "*wget *//127.0.0.1*")
+      and not process.parent.executable like ("*/runc", "*/crun", "*/containerd-shim*")
     key: [host.name?, user.name?]
     examples:
       - lines:
@@ -29,6 +31,7 @@ rules:
       - lines: # The second is an administrator with sudo -u.
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.executable: /usr/bin/dash, user.id: 33, process.command_line: 'sh -c convert a.png b.jpg'}
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.executable: /usr/bin/bash, user.id: 33, labels.auid: 1000, process.command_line: 'bash'}
+          - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.executable: /usr/bin/wget, user.id: 33, process.command_line: 'wget -q http://localhost/cron.php'}
         alarms: []
 
   - id: linux-service-account-new-program

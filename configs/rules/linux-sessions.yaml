@@ -20,13 +20,13 @@ rules:
           and not process.command_line like ("*localhost*", "*127.0.0.1*", "*169.254.*", "* /dev/null*")
           and (process.command_line matches "^([^ ]*(sudo|busybox) )?([^ ]*/)?(wget|tftp|ftpget|lwp-download|aria2c) .*[.]"
           or process.command_line matches
-          "^([^ ]*(sudo|busybox) )?([^ ]*/)?curl (.* )?(-[a-zA-Z]*[oO]|--output|[^ ]*([.](sh|pl|py)|[.][0-9]+(:[0-9]+)?/[^ ]+)( |$))"
+          "^([^ ]*(sudo|busybox) )?([^ ]*/)?curl (.* )?(-[a-zA-WYZ]*[oO]|--output|[^ ]*([.](sh|pl|py)|[.][0-9]+(:[0-9]+)?/[^ ]+)( |$))"
           or process.command_line matches "^([^ ]*/)?(scp (-[a-z] )*-[a-z]*t |sftp-server)")
       - where: >-
           ((process.command_line matches
-          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
+          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
           or process.command_line matches
-          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*[^-/ ][^/ ]*( |$)"
+          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*[^-/ ][^/ ]*( |$)"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) ")
           and not process.command_line like ("*./configure*", "*./config.*", "*./gradlew*", "*./mvnw*", "*manage.py*",
           "*setup.py*", "*/tmp/tmp*", "*ansible*"))
@@ -53,6 +53,12 @@ rules:
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: '/bin/sh ./configure'}
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: 'curl -s api.example/status'}
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: 'python3 /opt/shop/report.py'}
+          - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: 'sh -c date'}
+          - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: 'python3 -m venv env'}
+        alarms: []
+      - lines:
+          - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: 'curl -XPOST api.example/a'}
+          - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: './a'}
         alarms: []
       - lines:
           - fields: {event.dataset: auditd, host.name: web-1, event.action: command, process.command_line: './a'}
@@ -148,13 +154,13 @@ rules:
           "^([^ ]*(sudo|busybox) )?([^ ]*/)?chmod (-[a-zA-Z]+ )*([ugoa]*[+=][rw]*x[rw]*|[0-7]?[1357][0-7][0-7]|[0-7]?777[0-7]) "
       - where: >-
           (process.command_line matches
-          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
+          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
           or process.command_line matches
-          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*[^-/ ][^/ ]*( |$)"
+          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*[^-/ ][^/ ]*( |$)"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) ")
           and not process.command_line like ("*./configure*", "*./config.*", "*./gradlew*", "*./mvnw*", "*manage.py*",
           "*setup.py*", "*/tmp/tmp*", "*ansible*")
-          and (labels.directory matches "^/(tmp|var/tmp|dev|dev/shm|run|var/run|mnt)?$|^/(tmp|var/tmp|dev/shm)/[.]"
+          and (labels.directory matches "^/(tmp|var/tmp|dev|dev/shm|run|var/run|mnt)$|^/(tmp|var/tmp|dev/shm)/[.]"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) |^([^ ]*sh )?(/(tmp|var/tmp|dev|run|var/run|mnt|etc)/|[^ ]*/[.][^./])")
     window_seconds: 120
     examples:
@@ -187,9 +193,9 @@ rules:
           process.command_line like ("*chmod *777*") and process.command_line matches "^([^ ]*(sudo|busybox) )?([^ ]*/)?chmod 0?777"
       - where: >-
           (process.command_line matches
-          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
+          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
           or process.command_line matches
-          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*[^-/ ][^/ ]*( |$)"
+          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*[^-/ ][^/ ]*( |$)"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) ")
           and not process.command_line like ("*./configure*", "*./config.*", "*./gradlew*", "*./mvnw*", "*manage.py*",
           "*setup.py*", "*/tmp/tmp*", "*ansible*")
@@ -222,9 +228,9 @@ rules:
           "^([^ ]*(sudo|busybox) )?([^ ]*/)?chmod (-[a-zA-Z]+ )*([ugoa]*[+=][rw]*x[rw]*|[0-7]?[1357][0-7][0-7]|[0-7]?777[0-7]) "
       - where: >-
           (process.command_line matches
-          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
+          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
           or process.command_line matches
-          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*[^-/ ][^/ ]*( |$)"
+          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*[^-/ ][^/ ]*( |$)"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) ")
           and not process.command_line like ("*./configure*", "*./config.*", "*./gradlew*", "*./mvnw*", "*manage.py*",
           "*setup.py*", "*/tmp/tmp*", "*ansible*")
@@ -319,9 +325,9 @@ rules:
           "^([^ ]*(sudo|busybox) )?([^ ]*/)?chmod (-[a-zA-Z]+ )*([ugoa]*[+=][rw]*x[rw]*|[0-7]?[1357][0-7][0-7]|[0-7]?777[0-7]) "
       - where: >-
           (process.command_line matches
-          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
+          "^(sudo )?(([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*)?([.]/|/(tmp|var/tmp|dev|run|var/run|mnt|root|etc|home/[^/]+)/([.][^/ ]*/|shm/)*[^/ ]+( |$))"
           or process.command_line matches
-          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[a-z] )*[^-/ ][^/ ]*( |$)"
+          "^(sudo )?([^ ]*/)?((ba|da|z|k|a)?sh|perl|python[0-9.]*|php) (-[abd-ln-z] )*[^-/ ][^/ ]*( |$)"
           or process.command_line matches "^([^ ]*/)?(nohup|setsid) ")
           and not process.command_line like ("*./configure*", "*./config.*", "*./gradlew*", "*./mvnw*", "*manage.py*",
           "*setup.py*", "*/tmp/tmp*", "*ansible*")
@@ -784,12 +790,11 @@ rules:
     attack: [T1486, T1485]
     where: >-
       event.dataset in (auditd, linux.sysmon) and event.action in (file_created, file_changed, file_renamed, file_removed)
-      and not event.outcome == failure and not exists labels.managed_by
+      and not event.outcome == failure and not exists labels.managed_by and file.path like "/*"
       and not process.executable like ("/usr/*/*", "/bin/*", "/sbin/*", "/lib*/*/*", "/opt/*/*", "/snap/*", "/nix/*", "/app/*",
-      "/home/*/.*/*/*")
+      "/home/*/.*/*/*", "/root/.*/*/*", "/srv/*/*", "/var/lib/*/*")
       and not file.path like ("*/.*/*", "*/node_modules/*", "*/target/*", "*/build/*", "*/obj/*", "*cache*", "/tmp/*", "/var/tmp/*",
-      "/run/*",
-      "/proc/*", "/sys/*", "/dev/*", "/var/log/*")
+      "/run/*", "/proc/*", "/sys/*", "/dev/*", "/var/log/*")
     key: [host.name?, process.executable]
     distinct: file.path
     threshold: 25

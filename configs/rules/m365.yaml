@@ -187,7 +187,7 @@ rules:
       SearchExportDownloaded, New-ComplianceSearch, New-ComplianceSearchAction, New-MailboxExportRequest, New-MailboxSearch,
       Search-Mailbox, Start-ComplianceSearch, SearchCreated, SearchPreviewed, PreviewItemDownloaded, AdminMailAccess,
       PurviewSearchStatisticsJobSubmitted, PurviewSearchSampleJobSubmitted, PurviewSearchExportJobSubmitted,
-      ReviewSetExportJobSubmitted)
+      ReviewSetExportJobSubmitted, PurviewSearchAdded, PurviewSearchAddToReviewSetJobSubmitted)
     key: [user.name?]
     examples:
       - lines:
@@ -254,7 +254,7 @@ rules:
     attack: [T1485, T1070.008]
     where: >-
       event.dataset == m365.audit and not event.outcome == failure and event.code in (HardDelete, FileDeletedFirstStageRecycleBin,
-      FileDeletedSecondStageRecycleBin, FileVersionsAllDeleted) and user.name contains "@"
+      FileDeletedSecondStageRecycleBin, FileVersionsAllDeleted, FileVersionsAllRecycled) and user.name contains "@"
     key: [user.name?]
     threshold: 100
     window_seconds: 600
@@ -328,9 +328,9 @@ rules:
       ("Set-AntiPhish*", "New-AntiPhish*", "Set-MalwareFilter*", "New-MalwareFilter*", "Set-SafeLinks*", "New-SafeLinks*",
       "Set-SafeAttachment*", "New-SafeAttachment*", "Set-Hosted*Filter*", Set-AtpPolicyForO365, "Disable-*ProtectionPolicyRule",
       "Set-DlpCompliance*", "Set-RetentionCompliance*", Set-ProtectionAlert, Set-UnifiedAuditLogRetentionPolicy, "New-*OverridePolicy",
-      "New-*OverrideRule", New-TenantAllowBlockListSpoofItems, "Remove-CaseHold*") or (event.code == New-TenantAllowBlockListItems and
-      labels.Parameters contains Allow) or (event.code in (Set-Mailbox, New-TransportRule, Set-TransportRule) and labels.Parameters
-      matches
+      "New-*OverrideRule", New-TenantAllowBlockListSpoofItems, "Remove-CaseHold*", HoldRemoved)
+      or (event.code == New-TenantAllowBlockListItems and labels.Parameters contains Allow)
+      or (event.code in (Set-Mailbox, New-TransportRule, Set-TransportRule) and labels.Parameters matches
       "(?i)\"(LitigationHoldEnabled|SingleItemRecoveryEnabled)\",\"Value\":\"False|\"(RetainDeletedItemsFor)\",\"Value\":\"0|\"(SetSCL)\",\"Value\":\"-1"))
     key: [user.name?]
     close_seconds: 86400
@@ -627,6 +627,9 @@ rules:
       - lines:
           - '{"CreationTime":"2026-12-01T10:00:00","Operation":"TIMailData","Workload":"ThreatIntelligence","UserId":"ThreatIntel","Recipients":["alice@corp.example"],"DeliveryAction":"Blocked","Verdict":"Phish"}'
         alarms: []
+      - lines:
+          - '{"CreationTime":"2026-12-01T10:00:00","Operation":"UserSubmission","Workload":"SecurityComplianceCenter","UserId":"alice@corp.example","RescanResult":{"RescanVerdict":"Phish"}}'
+        alarms: ['alice@corp.example']
 
   - id: m365-malware-stored
     version: 1

@@ -9,6 +9,9 @@ internal interface ICollector : IDisposable
     /// <summary>Gets how much of the pause before the next poll the last round has used for other work, after it had caught up.</summary>
     TimeSpan PauseUsed => TimeSpan.Zero;
 
+    /// <summary>Gets whether only that other work failed in the last round, so that new records need not wait longer.</summary>
+    bool IsOnTime => false;
+
     /// <summary>Fetches a bounded amount of new records, passes them to the sink, and saves its position there.</summary>
     /// <returns>Whether it has reached the newest record. If not, the next round begins at once.</returns>
     /// <exception cref="CollectorException">The round failed. The next one must continue at the saved position.</exception>

@@ -307,6 +307,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Reads the next messages with other parsers, and reports it as an event.</summary>
     public void ChangeParsers(ParserChange change, in ClockReading now)
     {
+        _path.Records.Release(now, all: true);
         _path.Read(now);
         UseParsers(change.Parsers, _centralParsers);
         _reports.ReportToOwner(EventActions.ConfigurationChanged, change.Text, now);

@@ -27,7 +27,9 @@ internal sealed class SharedRulesHandler(DomainDescription domain, SharedRules s
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         var (file, replaces) = RulesDecision.Parse(text);
-        return _compilations.Run(JobFor(file), errors) is { } rules ? new(file, rules, replaces) : null;
+        return _compilations.Run(JobFor(file), errors) is { } rules && RuleFile.CheckLevelOfShared("rules", rules, domain, errors)
+            ? new(file, rules, replaces)
+            : null;
     }
 
     protected override Rejection? Validate(Request request, DecisionContext context) =>

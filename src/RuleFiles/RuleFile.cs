@@ -90,6 +90,17 @@ public static class RuleFile
             return false;
         }
 
+        if (!CheckLevelOfShared(file, rules, domain, errors)) return false;
+        if (domain.Has(Feature.ExtendedRules)) return true;
+        var newer = rules.Rules.FirstOrDefault(rule => NewerKeyOf(rule) is not null);
+        if (newer is null) return true;
+        errors.Add(file, 0, $"{newer.Definition.Id}.{NewerKeyOf(newer)}", Feature.ExtendedRules.UpgradeMessage());
+        return false;
+    }
+
+    /// <summary>The part of <see cref="CheckLevel"/> that concerns levels at which a domain can have shared rules.</summary>
+    public static bool CheckLevelOfShared(string file, RuleSet rules, DomainDescription domain, ConfigErrors errors)
+    {
         if (!domain.Has(Feature.EventTimes) && rules.Rules.FirstOrDefault(rule => rule.Definition.HasOwnWindows()) is { } nested)
         {
             errors.Add(file, 0, nested.Definition.Id, Feature.EventTimes.UpgradeMessage("a step's own window_seconds requires"));
@@ -102,11 +113,7 @@ public static class RuleFile
             return false;
         }
 
-        if (domain.Has(Feature.ExtendedRules)) return true;
-        var newer = rules.Rules.FirstOrDefault(rule => NewerKeyOf(rule) is not null);
-        if (newer is null) return true;
-        errors.Add(file, 0, $"{newer.Definition.Id}.{NewerKeyOf(newer)}", Feature.ExtendedRules.UpgradeMessage());
-        return false;
+        return true;
     }
 
     /// <summary>Returns whether a rule has the key <c>author</c> or <c>imported</c>.</summary>

@@ -86,16 +86,17 @@ public sealed class ScheduledSearch : ICompiledSearch
     /// <summary>Returns the columns that the search names and would lose if a table were replaced; empty if it would still work.</summary>
     /// <param name="tables">The current tables.</param>
     /// <param name="next">The replacement for one of them.</param>
-    public IReadOnlyList<string> FindLostColumns(ImmutableArray<LookupTable> tables, LookupTable next)
+    /// <param name="isExact">Whether the domain runs its searches with <see cref="StageContext.IsExact"/>.</param>
+    public IReadOnlyList<string> FindLostColumns(ImmutableArray<LookupTable> tables, LookupTable next, bool isExact)
     {
         if (tables.FirstOrDefault(table => table.Name == next.Name) is not { } current) return [];
         var text = string.Join(' ', Definition.Key.Prepend(Schedule.Search));
         var lost = current.Columns.Skip(1).Except(next.Columns.Skip(1))
             .Where(column => text.Contains(column, StringComparison.Ordinal)).ToList();
-        if (lost.Count == 0 || FieldsReadWith(tables) is not { } before) return [];
+        if (lost.Count == 0 || FieldsReadWith(tables, isExact) is not { } before) return [];
 
         // Where rows are events, a lost column is no error, but is read from the event instead.
-        return FieldsReadWith(tables.Replace(current, next)) is { } after && !after.Except(before).Any() ? [] : lost;
+        return FieldsReadWith(tables.Replace(current, next), isExact) is { } after && !after.Except(before).Any() ? [] : lost;
     }
 
     private static ScheduledResult FitInPost(ScheduledResult result)
@@ -133,11 +134,11 @@ public sealed class ScheduledSearch : ICompiledSearch
     }
 
     /// <summary>Returns the fields of events that the stages read; null if the search is invalid with these tables.</summary>
-    private IEnumerable<string>? FieldsReadWith(ImmutableArray<LookupTable> tables)
+    private IEnumerable<string>? FieldsReadWith(ImmutableArray<LookupTable> tables, bool isExact)
     {
         try
         {
-            var context = new StageContext(ScheduleCompiler.AnyTime) { Tables = tables, IsExact = NeedsExactStages };
+            var context = new StageContext(ScheduleCompiler.AnyTime) { Tables = tables, IsExact = isExact };
             return new ScheduledQuery(Definition, context, tracesAfter: null).Plan.Fields;
         }
         catch (ScheduleException)

@@ -48,6 +48,7 @@ public sealed class AuditJoiner<T>(int parts = 1)
     private const long WaitNanoseconds = 2_000_000_000; // As end_of_event_timeout in auditd.conf.
     private const long MemoryNanoseconds = 30_000_000_000;
     private const int RememberedMax = 1_024;
+    private const int ReleasesMax = 3; // Of the same records. Otherwise each small record could store a large event again.
     private const int EntryBytes = 1_024; // The objects, with a receipt.
 
     private readonly RecordFinder _finder = new();
@@ -135,10 +136,10 @@ public sealed class AuditJoiner<T>(int parts = 1)
 
     private void Add(Entry entry, ReadOnlySpan<byte> text, scoped in RecordText record, in AuditSender sender, long now)
     {
-        if (entry.Place.List is not null && !entry.Records.HasRoomFor(text.Length, sender.BytesMax))
+        if (entry.Place.List is not null && (entry.Releases == ReleasesMax || !entry.Records.HasRoomFor(text.Length, sender.BytesMax)))
         {
             if (entry.Place.List == _held) Release(entry, now);
-            entry.Records = entry.Records.Continue();
+            (entry.Records, entry.Releases) = (entry.Records.Continue(), 0);
         }
 
         entry.Last = ++Taken;
@@ -166,6 +167,7 @@ public sealed class AuditJoiner<T>(int parts = 1)
 
         _released.Enqueue(new(entry.Records.Text.ToArray(), entry.Records.IsCut, entry.Receipt!, coversEarlier));
         entry.Receipt = default;
+        entry.Releases++;
     }
 
     private void KeepLimits(long now)
@@ -216,6 +218,8 @@ public sealed class AuditJoiner<T>(int parts = 1)
         public long Deadline { get; set; }
 
         public int Bytes { get; set; }
+
+        public int Releases { get; set; }
     }
 }
 

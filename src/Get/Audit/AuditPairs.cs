@@ -12,6 +12,8 @@ namespace Massif.Get.Audit;
 /// <param name="isInterpreted">Whether values can contain spaces although they have no quotes.</param>
 internal ref struct AuditPairs(ReadOnlySpan<byte> text, bool isInterpreted)
 {
+    private const int PairsMax = 2_048; // More than fit into a record of the kernel. Finding the end of a value can take a whole scan.
+
     private static readonly SearchValues<byte> Capitals = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZ-"u8);
     private static readonly SearchValues<byte> SmallName = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789_-[]"u8);
     private static readonly SearchValues<byte> HexDigits = SearchValues.Create("0123456789ABCDEFabcdef"u8);
@@ -22,6 +24,7 @@ internal ref struct AuditPairs(ReadOnlySpan<byte> text, bool isInterpreted)
 
     private readonly bool _hasArguments = text.StartsWith("argc="u8) || text is [(byte)'a', >= (byte)'0' and <= (byte)'9', ..];
     private ReadOnlySpan<byte> _rest = text;
+    private int _count;
 
     public ReadOnlySpan<byte> Name { get; private set; }
 
@@ -43,7 +46,7 @@ internal ref struct AuditPairs(ReadOnlySpan<byte> text, bool isInterpreted)
 
     public bool MoveNext()
     {
-        while (_rest.IndexOf((byte)'=') is >= 0 and var equals)
+        while (_count++ < PairsMax && _rest.IndexOf((byte)'=') is >= 0 and var equals)
         {
             var before = _rest[..equals];
             var isCapital = before is [.., >= (byte)'A' and <= (byte)'Z'];
@@ -60,16 +63,16 @@ internal ref struct AuditPairs(ReadOnlySpan<byte> text, bool isInterpreted)
 
     private static int LengthBeforeNames(ReadOnlySpan<byte> word)
     {
-        if (word.IndexOf((byte)'=') is not (> 0 and var equals)) return word.Length;
+        if (word.IndexOf((byte)'=') is not (> 0 and var equals)) return LengthBeforeSeparator(word);
         foreach (var name in FirstNames)
-        {
-            if (!word[..equals].EndsWith(name)) continue;
-            word = word[..(equals - name.Length)];
-            foreach (var separator in Separators)
-                if (word.EndsWith(separator)) return word.Length - separator.Length;
-            break;
-        }
+            if (word[..equals].EndsWith(name)) return LengthBeforeSeparator(word[..(equals - name.Length)]);
+        return word.Length;
+    }
 
+    private static int LengthBeforeSeparator(ReadOnlySpan<byte> word)
+    {
+        foreach (var separator in Separators)
+            if (word.EndsWith(separator)) return word.Length - separator.Length;
         return word.Length;
     }
 

@@ -7,6 +7,7 @@ internal sealed class GatheredRecords
 {
     private const int RecordsMax = 256;
     private const int UsualBytes = 1_536;
+    private const int RepeatedBytesMax = 2_048; // A real call has less than half.
 
     private readonly ArrayBufferWriter<byte> _text = new(UsualBytes);
     private readonly List<Range> _records = [];
@@ -59,7 +60,7 @@ internal sealed class GatheredRecords
     public GatheredRecords Continue()
     {
         var next = new GatheredRecords(Text[.._headerLength]) { _missingPaths = _missingPaths };
-        if (_call is { } call) next.Append(Text[call], isCall: true);
+        if (_call is { } call) next.Append(Text[call][..Math.Min(Text[call].Length, RepeatedBytesMax)], isCall: true);
         return next;
     }
 

@@ -46,7 +46,7 @@ internal sealed class RecordFinder
         }
 
         // Any account of a host can log a line that looks like a record, but it has the name of another program.
-        var origin = known is null ? "" : $"{Text(known.Host.Span)}\n{Text(known.Origin.Span)}";
+        var origin = known is null ? "" : $"{Text(known.Host.Span)}\n{Text(known.Origin.Span)}\n{Text(known.PeerSubject.Span)}";
         name = $"{Text(record.Stamp)}\n{sender.Input}\n{sender.Peer}\n{origin}\n{Text(host)}\n{Text(app)}\n{Text(record.Node)}";
         return true;
     }

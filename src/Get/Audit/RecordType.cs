@@ -47,7 +47,7 @@ internal sealed record RecordType(string Name, int Number, RecordRole Role, Even
         // sshd and PAM report the same login in their own lines, if those arrive too.
         Of("USER_LOGIN", 1112, RecordRole.Account, EventCategory.Authentication, "login"),
         Of("USER_AUTH", 1100, RecordRole.Account, EventCategory.Authentication, "password_checked"),
-        Of("GRP_AUTH", 1119, RecordRole.Account, EventCategory.Authentication, "password_checked"),
+        Of("GRP_AUTH", 1126, RecordRole.Account, EventCategory.Authentication, "password_checked"),
         Of("USER_ACCT", 1101, RecordRole.Account, EventCategory.Authentication, "account_checked"),
         Of("USER_ERR", 1109, RecordRole.Account, EventCategory.Authentication, "refused"),
         Of("USER_START", 1105, RecordRole.Account, EventCategory.Session, "session_opened"),

@@ -18,12 +18,11 @@ internal static class SyslogEscapes
         return text.EndsWith("#015"u8) ? text[..^Length] : text;
     }
 
-    /// <summary>Decodes the separators of Snare, LEEF and enriched auditd messages.</summary>
+    /// <summary>Decodes the separators of Snare and LEEF messages.</summary>
     public static ReadOnlySpan<byte> DecodeSeparators(ReadOnlySpan<byte> message) => message.IsEmpty ? message : message[0] switch
     {
         (byte)'M' when message.StartsWith("MSWinEventLog#011"u8) => Decode(message, (byte)'\t', "#011"u8),
         (byte)'L' when message.StartsWith("LEEF:"u8) => Decode(message, (byte)'\t', "#011"u8),
-        (byte)'t' or (byte)'n' when message.IndexOf(" msg=audit("u8) > 0 => Decode(message, 0x1D, "#035"u8),
         _ => message,
     };
 

@@ -10,6 +10,7 @@ internal sealed class FeedReader
     private const int PagesPerRound = 50; // Then the other feeds have their turn.
     private const int CaughtUpSeconds = 60;
     private const int RefusedPauseSeconds = 15 * 60;
+    private const int ThrottledPollsMax = 3; // In a row, before a feed with a quota of its own counts as failing.
 
     private readonly FeedOptions _feed;
     private readonly ServiceClient _client;
@@ -24,6 +25,7 @@ internal sealed class FeedReader
     private long? _lastLag; // Of the previous pass, if that has not caught up.
     private long _shortenedAt; // When the look-back was last too short.
     private long? _refusedAt; // When the service last refused an optional feed.
+    private int _throttledPolls;
 
     public FeedReader(PollerOptions options, FeedOptions feed, ServiceClient client, PollerPosition positions)
     {
@@ -67,7 +69,13 @@ internal sealed class FeedReader
             _refusedAt = _client.Clock.Now;
             return true;
         }
+        catch (CollectorException failure) when (failure is { Reason: CollectorFailure.Throttled, RetryAfter: null } && _feed.HasOwnQuota)
+        {
+            if (++_throttledPolls > ThrottledPollsMax) throw;
+            return true;
+        }
 
+        _throttledPolls = 0;
         if (IsCaughtUp) _reported.ExceptWith([GapKind.Retention, GapKind.Cursor]);
         return _content?.Failure is { } missing ? throw missing : IsCaughtUp;
     }

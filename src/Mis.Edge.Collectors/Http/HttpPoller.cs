@@ -21,10 +21,13 @@ internal sealed class HttpPoller(PollerOptions options, TimeProvider time) : ICo
 
     public TimeSpan PauseUsed { get; private set; }
 
+    public bool IsOnTime { get; private set; }
+
     private LookBackBudget Budget => field ??= new(options.Every, _client, time);
 
     public async Task<bool> CollectAsync(ICollectorSink sink, CancellationToken cancel)
     {
+        IsOnTime = false;
         var feeds = _feeds ??= OpenFeeds(sink);
         CollectorException? firstFailure = null;
         var isCaughtUp = true;
@@ -50,6 +53,7 @@ internal sealed class HttpPoller(PollerOptions options, TimeProvider time) : ICo
 
         if (isCaughtUp || firstFailure is not null) _caughtUpAt.Clear();
         var lateFailure = isCaughtUp && !sink.IsTrial ? await LookBackAsync(feeds, sink, cancel) : null;
+        IsOnTime = isCaughtUp && firstFailure is null;
         return (firstFailure ?? lateFailure) is { } first ? throw first : isCaughtUp;
     }
 

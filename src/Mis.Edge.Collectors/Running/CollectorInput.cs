@@ -54,18 +54,21 @@ internal sealed class CollectorInput(CollectorOptions options, InputContext cont
             var isCaughtUp = await collector.CollectAsync(_sink, cancel);
             _health.Succeed(isCaughtUp);
             _retries = 0;
-            return isCaughtUp && collector.PauseUsed < options.Every ? options.Every - collector.PauseUsed : TimeSpan.Zero;
+            return isCaughtUp ? RestOfPause(collector) : TimeSpan.Zero;
         }
         catch (CollectorException failure) when (!cancel.IsCancellationRequested)
         {
             _health.Fail(failure);
-            return PauseAfter(failure);
+            return collector.IsOnTime ? RestOfPause(collector) : PauseAfter(failure);
         }
         catch (CollectorException)
         {
             throw new OperationCanceledException(cancel);
         }
     }
+
+    private TimeSpan RestOfPause(ICollector collector) =>
+        collector.PauseUsed < options.Every ? options.Every - collector.PauseUsed : TimeSpan.Zero;
 
     private TimeSpan PauseAfter(CollectorException failure)
     {

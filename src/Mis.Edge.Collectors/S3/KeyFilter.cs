@@ -29,7 +29,7 @@ internal static partial class KeyFilter
         && !options.Included.Append(options.Prefix).Any(text => text.Split('/', '*').Contains(known.Groups["name"].Value));
 
     // CloudTrail's digests, and the snapshots, histories and oversized notifications of AWS Config.
-    [GeneratedRegex("(?:^|/)(?:(?<name>CloudTrail-Digest)|AWSLogs/(?:o-[a-z0-9]+/)?[0-9]+/(?<name>Config))/")]
+    [GeneratedRegex("(?:^|/)(?:(?<name>CloudTrail-(?:Digest|Aggregated))|AWSLogs/(?:o-[a-z0-9]+/)?[0-9]+/(?<name>Config))/")]
     private static partial Regex OtherFolder();
 
     // With these, Config, load balancers, CloudWatch Logs and billing try their permission. Then come the manifests of inventories,

@@ -13,7 +13,7 @@ internal static class ReplicatedTables
     {
         var intel = state.Get<AgreedIntel>();
         var tables = new AgreedTables(state.Domain, name => intel.Table.Find(name) is not null);
-        var handler = new TableHandler(tables, state.Get<Correlation>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
+        var handler = new TableHandler(state.Domain, tables, state.Get<Correlation>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
 
         // The tables and the uploads with their copies in checkpoints, and the versions that running searches may still read.
         var bytes = (3 * (state.Domain.Tenant.Scale(TableApi.TotalBytesMax) + tables.SpareBytes)) + tables.SpareBytes;

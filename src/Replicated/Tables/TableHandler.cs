@@ -10,7 +10,8 @@ using Massif.Replicated.Detection;
 namespace Massif.Replicated.Tables;
 
 /// <summary>Uploads, replaces and removes a lookup table. Searches see the old rows until the last part has been checked.</summary>
-internal sealed class TableHandler(AgreedTables tables, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)
+internal sealed class TableHandler(
+    DomainDescription domain, AgreedTables tables, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<TableHandler.Request>(DecisionKind.Tables, tables.Name)
 {
     private IEnumerable<ScheduledSearch> Searches => correlation.Rules.Rules.Select(rule => rule.Search).OfType<ScheduledSearch>();
@@ -84,7 +85,7 @@ internal sealed class TableHandler(AgreedTables tables, Correlation correlation,
     {
         foreach (var reader in ReadersOf(next.Name))
         {
-            var lost = reader.FindLostColumns([.. tables.Current.Tables], next);
+            var lost = reader.FindLostColumns([.. tables.Current.Tables], next, domain.Has(Feature.ExactStages));
             if (lost.Count == 0) continue;
             var columns = string.Join(", ", lost.Select(column => $"'{column}'"));
             return $"the rule {reader.Definition.Id} reads {columns}, which the new table lacks; change or remove the rule first";

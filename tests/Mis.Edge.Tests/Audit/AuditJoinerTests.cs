@@ -28,6 +28,21 @@ public sealed class AuditJoinerTests
     }
 
     [Fact]
+    public void Late_records_cannot_store_a_large_event_again_and_again()
+    {
+        var large = new string('x', 5_000);
+        _log.Take(Call("syscall=87 items=99"));
+        _log.Take(Record("PATH", $"item=0 name=\"/{large}\" nametype=DELETE"));
+        for (var item = 1; item < 20; item++)
+        {
+            _log.Pass(2 * Second);
+            _log.Take(Record("PATH", $"item={item} name=\"/a\" nametype=PARENT"));
+        }
+
+        Assert.Equal(3, _log.Events.Count(one => one["message"].Contains(large, StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void A_title_that_overtakes_a_path_does_not_end_the_event()
     {
         var only = Assert.Single(Read(

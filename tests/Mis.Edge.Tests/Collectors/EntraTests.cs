@@ -138,6 +138,16 @@ public sealed class EntraTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Throttled_risk_detections_hold_up_no_sign_in_and_are_reported_if_that_lasts()
+    {
+        _graph.Fault = request => request.Url.Segments[^1] == "riskDetections" ? new(429, "{}") : null;
+        _graph.SignIn("in", _graph.Now);
+        for (var poll = 0; poll < 3; poll++) Assert.True(await _rig.RoundAsync());
+        Assert.Equal("in", _rig.Values("id"));
+        await _rig.FailAsync(CollectorFailure.Throttled, "429");
+    }
+
+    [Fact]
     public async Task Refused_risk_detections_are_a_warning_until_they_have_worked_or_were_asked_for()
     {
         const string Cause = "riskDetections.*IdentityRiskEvent.Read.All.*P2.*not licensed";

@@ -66,6 +66,7 @@ public sealed class LookBackTests : IAsyncLifetime, IDisposable
         _service.Fault = request => IsLookBack(request) ? new(410, "{}") : null;
         await _rig.FailAsync(CollectorFailure.Response, "410");
         Assert.Equal(newest, Stored.Last());
+        Assert.True(_rig.IsOnTime);
         _service.Fault = null;
         await _rig.CatchUpAsync();
         Assert.Equal(late, Stored.Last());

@@ -41,6 +41,8 @@ internal sealed class PollerRig : IDisposable
     /// <summary>Gets how much of the pause the last round has used.</summary>
     public TimeSpan PauseUsed => _poller!.PauseUsed;
 
+    public bool IsOnTime => _poller!.IsOnTime;
+
     public string SecretFile => Path.Combine(_directory.FullName, "secret");
 
     public string PositionFile => Path.Combine(Context.StateDirectory, "position");

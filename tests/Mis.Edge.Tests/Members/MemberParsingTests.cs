@@ -37,7 +37,9 @@ public sealed class MemberParsingTests : IDisposable
             edge.Lines(Tcp, Numbered(RoutedMessages.MessagesMin));
             edge.EndTurn();
         });
-        Assert.InRange(counters[Parsed], 6 * Examples.Length, long.MaxValue);
+        // The edge joins the records of audit events first, and drops those that are repeated.
+        var unjoined = Examples.Count(line => !line.Contains("audit(", StringComparison.Ordinal));
+        Assert.InRange(counters[Parsed], 6 * unjoined, long.MaxValue);
     }
 
     [Fact]

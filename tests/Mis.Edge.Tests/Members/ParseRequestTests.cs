@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Tests.Members;
 public sealed class ParseRequestTests
 {
     private static readonly string[] KeptAtEdge =
-        ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel", "IsZoneAssumed", "IsOfService"];
+        ["Zones", "Failures", "Parents", "Years", "DefersTime", "RecordChannel", "IsZoneAssumed", "IsOfService"];
 
     private static readonly ReceiveContext Context = new()
     {

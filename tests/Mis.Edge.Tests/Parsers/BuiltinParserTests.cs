@@ -68,7 +68,7 @@ public sealed class BuiltinParserTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Own + "builtin: ftpd", "8: builtin: is \"ftpd\" (allowed: sshd, pam)")]
+    [InlineData(Own + "builtin: ftpd", "8: builtin: is \"ftpd\" (allowed: sshd, pam, auditd")]
     [InlineData(Own + "builtin: pam", "3: dataset: does not match the built-in parser")]
     [InlineData(Own + "builtin: sshd\napplications: [x]", "9: applications: cannot be used with builtin")]
     [InlineData(Own + "  - {line: '" + Login + "', fields: {tags: same_attempt} }\nbuiltin: sshd", "8: examples: tags is missing")]

@@ -24,7 +24,7 @@ internal sealed class DayRun
     private static readonly RuleSet Rules = RuleSet.Of(
     [
         .. Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "rules")).Order(StringComparer.Ordinal)
-            .SelectMany(file => RuleFile.Parse(file, File.ReadAllText(file), new())!.Rules).Select(rule => rule.Definition)
+            .SelectMany(file => RuleFile.ParsePartial(file, File.ReadAllText(file), new())!.Rules).Select(rule => rule.Definition)
             .Where(rule => rule.Schedule is null), // There are no cores with an archive that could run a search.
     ]);
 

@@ -16,7 +16,7 @@ public sealed partial class LinuxSessionTests
     private static readonly RuleSet Rules = RuleSet.Of(
     [
         .. Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "rules"), "linux*.yaml")
-            .SelectMany(file => RuleFile.Parse(file, File.ReadAllText(file), new())!.Rules).Select(rule => rule.Definition),
+            .SelectMany(file => RuleFile.ParsePartial(file, File.ReadAllText(file), new())!.Rules).Select(rule => rule.Definition),
     ]);
 
     [Theory]

@@ -109,6 +109,9 @@ public sealed record FeedOptions(string Name, string Request)
     /// <summary>Gets whether the collector does without it if the service has always refused it for lack of <see cref="Needs"/>.</summary>
     public bool IsOptional { get; init; }
 
+    /// <summary>Gets whether the service limits its requests separately, so that the other feeds need not wait with it.</summary>
+    public bool HasOwnQuota { get; init; }
+
     /// <summary>Gets where the records are if the items only name them; null if the items are the records.</summary>
     public FeedContent? Content { get; init; }
 }

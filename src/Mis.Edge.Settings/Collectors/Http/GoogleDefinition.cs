@@ -14,7 +14,7 @@ internal static class GoogleDefinition
         var key = CollectorOptions.ReadPath(entry, "key_file", required: !entry.Has("service_account"));
         if (account is not null && key is not null) entry.Error("key_file", "cannot be used together with service_account");
         var credentials = new GoogleDelegation(ReadAddress(entry, "admin", required: true) ?? "", Scope, key, account);
-        string[] usual = ["login", "admin", "token", "user_accounts", "saml", "groups_enterprise", "drive"];
+        string[] usual = ["login", "admin", "token", "user_accounts", "saml", "groups_enterprise", "drive", "rules"];
         var feeds = PollerOptions.ReadLogs(entry, usual, others: null).Select(log => Feed(url, log));
         return new PollerOptions(name, url, credentials, [.. feeds]) { App = "google" }.WithCommonKeys(entry);
     }

@@ -38,7 +38,7 @@ internal static class MicrosoftDefinitions
         var feeds = logs.Select(log => log switch
         {
             Audits => GraphFeed(log, $"{root}/v1.0/auditLogs/{Audits}", "activityDateTime"),
-            Risks => RiskFeed(root) with { IsOptional = !entry.Has("logs") },
+            Risks => RiskFeed(root) with { IsOptional = !entry.Has("logs"), HasOwnQuota = true },
             _ => SignInFeed(root, log),
         });
         return new PollerOptions(name, url, ReadCredentials(entry, url, tenant), [.. feeds]) { App = "entra" }.WithCommonKeys(entry);
