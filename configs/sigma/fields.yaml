@@ -477,6 +477,10 @@ transformations:
     type: add_condition
     conditions: {event.dataset: auditd}
     rule_conditions: [{type: logsource, product: linux, service: auditd}]
+  - type: map_string
+    mapping: {'yes': success, 'no': failure, failed: failure}
+    rule_conditions: [{type: logsource, product: linux, service: auditd}]
+    field_name_conditions: [{type: include_fields, fields: [success, res]}]
   - type: field_name_mapping
     mapping:
       type: labels.audit_type
@@ -488,8 +492,10 @@ transformations:
       comm: labels.command
       key: rule.name
       SYSCALL: labels.syscall_name
-      syscall: labels.syscall
+      syscall: [labels.syscall, labels.syscall_name]
       success: event.outcome
+      res: event.outcome
+      ses: labels.session
       unit: service.name
       uid: user.id
       euid: labels.euid

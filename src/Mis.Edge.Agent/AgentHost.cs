@@ -381,7 +381,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
         SourceMark mark = default)
     {
         const int FactsBytes = 4 * 1024; // They are sent before the text.
-        var sequence = mark.IsSet ? SourceMark.GroupOf(mark.Origin) : (uint?)null;
+        var sequence = mark.IsSet ? mark.Origin : (UInt128?)null;
         var bytesMax = Math.Max(input.Options.Messages.BytesMax, MessageBytesMax) - FactsBytes;
         var sender = new Sender(input, facts, peer, mark);
         var from = new AuditSender(input.Number, peer, facts) { Sequence = sequence, BytesMax = bytesMax };

@@ -88,6 +88,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         Modules.Erasures.Pair = _pair;
         Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
         _path = new(options, parts, _streams, _sources, Modules.Commands.Host, Modules.Marks.Erased, accessPoints, members);
+        Modules.Erasures.ForgetAudit = tenant => _path.Records.Forget(_path.Tenants.Of(tenant));
         _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages) { Ended = OnEnded };
         _claims = new(_connections, _path.Repeats);
         _reports = new(_path, _streams, _sources, _pair);

@@ -86,14 +86,20 @@ internal static class AuditAction
         AuditValues values = audit.Values, file = audit.Paths.File;
         var isNew = audit.Paths.Use == PathUse.Created;
         var path = file.Has(AuditKey.Name)
-            ? AuditPaths.Resolve(file[AuditKey.Name], DirectoryOf(values, call, isNew))
+            ? AuditPaths.Resolve(file[AuditKey.Name], DirectoryOf(audit, call, isNew))
             : values[values.Has(AuditKey.Path) ? AuditKey.Path : AuditKey.Name];
         AuditFields.Set(EventField.FilePath, path, draft);
-        AuditFields.Add("path_type"u8, file[AuditKey.Nametype], draft);
+        var isRenamed = isNew && !audit.Paths.Deleted.IsEmpty;
+        AuditFields.Add("path_type"u8, isRenamed ? """["DELETE","CREATE"]"""u8 : file[AuditKey.Nametype], draft);
         AuditFields.Add("owner"u8, file[AuditKey.OuidName], draft);
-        if (isNew) AuditFields.Add("old_path"u8, AuditPaths.Resolve(audit.Paths.Deleted, DirectoryOf(values, call, isNew: false)), draft);
+        if (isNew) AuditFields.Add("old_path"u8, AuditPaths.Resolve(audit.Paths.Deleted, DirectoryOf(audit, call, isNew: false)), draft);
     }
 
-    private static ReadOnlySpan<byte> DirectoryOf(scoped in AuditValues values, SystemCall? call, bool isNew) =>
-        call?.UsesWorkingDirectory(values, isNew) != false ? values[AuditKey.Cwd] : [];
+    /// <summary>Many hosts exclude CWD records. For names without a slash, the parent is the working directory.</summary>
+    private static ReadOnlySpan<byte> DirectoryOf(scoped in AuditEvent audit, SystemCall? call, bool isNew)
+    {
+        if (call?.UsesWorkingDirectory(audit.Values, isNew) == false) return [];
+        if (audit.Values.Has(AuditKey.Cwd)) return audit.Values[AuditKey.Cwd];
+        return audit.Paths.File[AuditKey.Name].Contains((byte)'/') || audit.Paths.Deleted.Contains((byte)'/') ? [] : audit.Paths.Parent;
+    }
 }

@@ -43,7 +43,7 @@ internal static class AuditFields
         if (IpAddress.TryParse(values[AuditKey.Addr].TrimEnd((byte)','), out var address))
             draft.SetAddress(EventField.SourceAddress, address);
         Set(EventField.RuleName, With(values[AuditKey.Key], (byte)',', inPlaceOf: 1), draft); // The keys of a rule that has several.
-        foreach (var (key, name) in Labels) Add(name, values[key], draft);
+        foreach (var (key, name) in Labels) Add(name, AsNumber(key, values[key]), draft);
         FillAccounts(values, subject, draft);
     }
 
@@ -68,13 +68,18 @@ internal static class AuditFields
         if (!value.IsEmpty) draft.AddAttribute(label, value);
     }
 
+    /// <summary>ausearch writes names instead of numbers. That of root is the only one that is the same on all hosts.</summary>
+    private static ReadOnlySpan<byte> AsNumber(AuditKey key, ReadOnlySpan<byte> value) =>
+        key is AuditKey.Uid or AuditKey.Euid or AuditKey.Auid && value.SequenceEqual("root"u8) ? "0"u8 : value;
+
     private static (AuditKey, byte[]) Label(AuditKey key, string name) => (key, Encoding.ASCII.GetBytes(name));
 
     private static void FillAccounts(scoped in AuditValues values, RecordRole? subject, EventDraft draft)
     {
         var own = values.Has(AuditKey.User) ? values[AuditKey.User] : values.AccountOf(AuditKey.Uid, AuditKey.UidName);
         var login = values.AccountOf(AuditKey.Auid, AuditKey.AuidName);
-        if (values.NumberOf(AuditKey.Uid) is not null) draft.SetText(EventField.UserId, values[AuditKey.Uid]);
+        if (values.NumberOf(AuditKey.Uid) is not null || values[AuditKey.Uid].SequenceEqual("root"u8))
+            draft.SetText(EventField.UserId, AsNumber(AuditKey.Uid, values[AuditKey.Uid]));
         Add("login_user"u8, login, draft);
         if (subject is not (RecordRole.Account or RecordRole.Management))
         {

@@ -9,6 +9,7 @@ namespace Massif.Get.Audit;
 public sealed class AuditParser(bool isOfJournal) : IMessageParser
 {
     private static readonly EventWord Dataset = EventWord.Of("auditd"), Incomplete = EventWord.Of("incomplete");
+    private static readonly EventWord OfParts = EventWord.Of("auditd.part");
 
     /// <inheritdoc cref="AuditFields.Names" />
     public static IReadOnlyList<string> Fields => AuditFields.Names;
@@ -31,8 +32,10 @@ public sealed class AuditParser(bool isOfJournal) : IMessageParser
     /// <inheritdoc />
     public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
+        var isPart = message.EndsWith(GatheredRecords.PartEnd);
+        if (isPart) message = message[..^GatheredRecords.PartEnd.Length];
         if (!RecordText.TryRead(message, isOfJournal, out var first) || (isOfJournal && !first.Rest.Contains((byte)'='))) return false;
-        draft.Dataset = Dataset;
+        draft.Dataset = isPart ? OfParts : Dataset;
         AuditFields.Set(EventField.Host, first.Node, draft);
         var audit = new AuditEvent(message, first);
         draft.AddAttribute("audit_type"u8, audit.Types);
@@ -44,7 +47,10 @@ public sealed class AuditParser(bool isOfJournal) : IMessageParser
         AuditFields.Add("syscall_name"u8, SystemCall.NameIn(values) is { IsEmpty: false } name ? name : call?.Utf8, draft);
         var hasArguments = FillCommand(audit, draft);
         var isCut = (draft.Flags & EventFlags.Truncated) != 0;
-        if (audit.LacksRecords || !hasArguments || isCut) draft.AddTag(Incomplete);
+        var lacksDirectory = !values.Has(AuditKey.Cwd) && audit.Paths.File.Has(AuditKey.Name)
+            && !audit.Paths.File[AuditKey.Name].StartsWith("/"u8);
+        if (audit.LacksRecords || lacksDirectory || !hasArguments || isCut || isPart) draft.AddTag(Incomplete);
+        if (isPart) (draft.Category, draft.Action) = (EventCategory.None, null); // Rules count the whole event.
         return true;
     }
 
@@ -69,17 +75,21 @@ public sealed class AuditParser(bool isOfJournal) : IMessageParser
         var colon = record.Stamp.LastIndexOf((byte)':');
         AuditFields.Add("audit_id"u8, record.Stamp[(colon + 1)..], draft);
         var text = record.Stamp[..colon];
-        var time = record.IsInterpreted ? ReadLocalTime(text, context.DefaultOffsetMinutes) : IsoTimestamp.ReadEpoch(text);
+        var time = record.IsInterpreted ? ReadLocalTime(text, context) : IsoTimestamp.ReadEpoch(text);
         if (time.Length == 0) return;
         draft.Flags &= ~EventFlags.NoTimestamp;
         (time with { Length = text.Length }).Set(text, draft);
     }
 
-    /// <summary>ausearch writes the date of its locale. With slashes, the month is first unless that is impossible.</summary>
-    private static StatedTime ReadLocalTime(ReadOnlySpan<byte> text, int offsetMinutes)
+    /// <summary>ausearch writes the date of its locale. With slashes, the month is first unless that is in the future.</summary>
+    private static StatedTime ReadLocalTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
+        const long Day = 86_400_000_000_000;
         if (text is [_, _, (byte)'/', _, _, (byte)'/', _, _, (byte)' ', ..]) text = (byte[])[.. text[..6], .. "20"u8, .. text[6..]];
-        var isMonthFirst = text is [_, _, (byte)'/', ..] && Digits.Two(text, 0) <= 12;
-        return WrittenDate.Read(text, offsetMinutes, isMonthFirst ? DateOrder.MonthFirst : DateOrder.DayFirst);
+        var dayFirst = WrittenDate.Read(text, context.DefaultOffsetMinutes, DateOrder.DayFirst);
+        if (text is not [_, _, (byte)'/', ..] || Digits.Two(text, 0) > 12) return dayFirst;
+        var monthFirst = WrittenDate.Read(text, context.DefaultOffsetMinutes, DateOrder.MonthFirst);
+        var latest = context.ReceivedWallNanoseconds + Day;
+        return monthFirst.Nanoseconds > latest && dayFirst.Nanoseconds <= latest ? dayFirst : monthFirst;
     }
 }

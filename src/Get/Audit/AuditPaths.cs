@@ -26,6 +26,9 @@ internal ref struct AuditPaths
     /// <summary>Gets the name that was deleted first, which in a rename is the old one; empty if there is none.</summary>
     public ReadOnlySpan<byte> Deleted { get; private set; }
 
+    /// <summary>Gets the name of a directory that contains the file, as the call had it; empty if there is none.</summary>
+    public ReadOnlySpan<byte> Parent { get; private set; }
+
     /// <summary>Returns the absolute form of a path, without "." and "..". Links are not known, so they stay.</summary>
     /// <param name="path">The path.</param>
     /// <param name="directory">Where a relative path begins; empty if that is unknown, and it must stay relative.</param>
@@ -59,6 +62,7 @@ internal ref struct AuditPaths
             : type.SequenceEqual("PARENT"u8) ? PathUse.Parent
             : type.SequenceEqual("UNKNOWN"u8) ? PathUse.Unknown
             : PathUse.Normal;
+        if (use == PathUse.Parent) Parent = record[AuditKey.Name];
         if (use == PathUse.Deleted && (Deleted.IsEmpty || item < _deletedItem))
         {
             Deleted = record[AuditKey.Name];

@@ -15,6 +15,7 @@ internal sealed class GatheredRecords
     private Range? _call;
     private long _missingPaths;
     private bool _hasTitle;
+    private int _taken; // The number of records that were taken, alone or with the others.
 
     /// <summary>Begins an event.</summary>
     /// <param name="header">What stands before its first record.</param>
@@ -24,7 +25,8 @@ internal sealed class GatheredRecords
         _headerLength = header.Length;
     }
 
-    public ReadOnlySpan<byte> Text => _text.WrittenSpan;
+    /// <summary>Gets the last line of a message with records that are stored again, when their event is whole.</summary>
+    public static ReadOnlySpan<byte> PartEnd => "\n(to be continued)"u8;
 
     public int MemoryBytes => _text.Capacity + (8 * _records.Capacity);
 
@@ -35,6 +37,23 @@ internal sealed class GatheredRecords
 
     /// <summary>Gets whether all records have come. Without a title after the call, only time can tell.</summary>
     public bool IsWhole => _hasTitle && _missingPaths <= 0;
+
+    private ReadOnlySpan<byte> Text => _text.WrittenSpan;
+
+    /// <summary>Returns the message.</summary>
+    public byte[] TakeAll()
+    {
+        _taken = _records.Count;
+        return Text.ToArray();
+    }
+
+    /// <summary>Returns a message with the records that were not taken before.</summary>
+    public byte[] TakePart()
+    {
+        var start = _records[_taken].Start;
+        _taken = _records.Count;
+        return [.. Text[.._headerLength], .. Text[start..], .. PartEnd];
+    }
 
     public bool Has(ReadOnlySpan<byte> record)
     {

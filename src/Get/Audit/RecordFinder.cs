@@ -20,6 +20,10 @@ internal sealed class RecordFinder
         (message is not [(byte)'{', ..] && message[..Math.Min(message.Length, HeadBytes)].IndexOf("audit"u8) >= 0)
         || (known is not null && known.App.Span.SequenceEqual("audit"u8));
 
+    /// <summary>Returns whether ausearch has written a line, in the form of ctime, to repeat the time of the next records.</summary>
+    public static bool IsTimeLine(ReadOnlySpan<byte> line) =>
+        line.StartsWith("time->"u8) && line.Length == "time->Fri Jan  8 18:06:02 2027".Length && line[^8] == ':' && line[^11] == ':';
+
     /// <summary>Finds the record. False if the message is none.</summary>
     /// <param name="message">The message.</param>
     /// <param name="sender">Where it comes from.</param>

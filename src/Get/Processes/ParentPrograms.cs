@@ -51,6 +51,9 @@ public sealed class ParentPrograms(int parts = 1)
         _programs.Add($"{host} {process}", new(Kept(path, PathBytesMax), Kept(user, NameBytesMax), manager, serial, time));
     }
 
+    /// <summary>Forgets all processes.</summary>
+    public void Clear() => _programs.Clear();
+
     private static uint? NumberOf(EventDraft draft, ReadOnlySpan<byte> label)
     {
         var labels = draft.Attributes;

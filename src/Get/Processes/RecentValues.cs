@@ -12,6 +12,12 @@ internal sealed class RecentValues<T>(int most)
     /// <summary>Returns a value; null if it is not known.</summary>
     public T? Find(string name) => _values.GetValueOrDefault(name).Value;
 
+    public void Clear()
+    {
+        _values.Clear();
+        _order.Clear();
+    }
+
     /// <summary>Adds or replaces a value. One that is added again stays as long as a new one.</summary>
     public void Add(string name, T value)
     {

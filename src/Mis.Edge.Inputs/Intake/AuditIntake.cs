@@ -37,11 +37,11 @@ public sealed class AuditIntake<T>(int parts = 1)
         return true;
     }
 
-    /// <summary>Stops waiting for the events whose senders have waited long enough.</summary>
+    /// <summary>Releases the records whose senders have waited long enough.</summary>
     public void EndAwaited(Instant now)
     {
         foreach (var question in _questions)
-            if (question.Until <= now) Records.End(question.Input, question.Taken, now.Nanoseconds);
+            if (question.Until <= now) Records.ReleaseParts(question.Input, question.Taken);
     }
 
     /// <summary>Returns a question that no longer waits. Pass on the released records first.</summary>

@@ -22,11 +22,15 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
     private const int RequestsPerSecond = 10; // Of one core for one tenant. A correct core sends two.
 
     private readonly Dictionary<(ReplicaId Core, ushort? Tenant), RateCredit> _credits = [];
+    private readonly Dictionary<string, AgreedErasure> _agreed = [];
     private SourceParts _parts = parts;
     private Instant? _clearedAt;
 
     /// <summary>Gets or sets what has the copies of the other machine's spools; null if the edge has one machine.</summary>
     public PairHost? Pair { get; set; }
+
+    /// <summary>Gets or sets what forgets a tenant's processes and audit records. The name is null for the owner of the edge.</summary>
+    public Action<string?>? ForgetAudit { get; set; }
 
     public NameRemoval Names { get; } = new(sources);
 
@@ -70,6 +74,7 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
         var isPurged = damaged.Count == 0;
         foreach (var schedule in Schedules) isPurged &= schedule.Request(decided, now.Now);
         var tenant = request.Tenant == _parts.Domain[_parts.Self].Tenant ? null : request.Tenant;
+        if (IsNewlyAgreed(from, request.Tenant, decided, now.Now)) ForgetAudit?.Invoke(tenant);
         if (request.NamesSource)
             isPurged &= Names.Request(tenant, from, request.Entry, now.WallNanoseconds - age, _parts.Domain.Quorums.Faults);
         var missing = agents.ListUnpurged(tenant, (now.WallNanoseconds - age) / 1_000_000_000);
@@ -80,6 +85,19 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
             DamagedSpools = damaged.Count == 0 ? null : [.. damaged.Take(PurgeResponse.MaxSpools)],
         };
         streams.Bulk.Source.SendToReplicas(EnvelopeContent.PurgeResponse, Encoding.UTF8.GetBytes(ApiJson.Write(response)));
+    }
+
+    /// <summary>Rules need the parents of processes, so a faulty core alone must not make the edge forget them.</summary>
+    private bool IsNewlyAgreed(ReplicaId core, string tenant, Instant decided, Instant now)
+    {
+        if (_parts.Domain.FindTenant(tenant) is null) return false;
+        if (!_agreed.TryGetValue(tenant, out var erasure)) _agreed[tenant] = erasure = new();
+        if (erasure.ForgotAt >= decided) return false;
+        erasure.Cores.Add(core);
+        if (erasure.Cores.Count <= _parts.Domain.Quorums.Faults) return false;
+        erasure.Cores.Clear();
+        erasure.ForgotAt = now;
+        return true;
     }
 
     private bool MayAsk(ReplicaId core, string tenant, Instant now)
@@ -98,5 +116,13 @@ internal sealed class ErasureModule(SourceParts parts, EdgeStreams streams, Sour
     {
         _clearedAt = now;
         foreach (var source in sources.Tenants.SelectMany(tenant => tenant.List.All)) source.ClearSamples();
+    }
+
+    private sealed class AgreedErasure
+    {
+        /// <summary>Gets the cores that have named an erasure after <see cref="ForgotAt"/>.</summary>
+        public HashSet<ReplicaId> Cores { get; } = [];
+
+        public Instant? ForgotAt { get; set; }
     }
 }

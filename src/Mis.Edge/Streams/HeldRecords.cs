@@ -5,7 +5,6 @@ using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Storage.Marks;
 
 namespace Massif.Mis.Edge;
 
@@ -56,6 +55,13 @@ internal sealed class HeldRecords(HeldRecords.Parser parse, Func<ClockReading, T
         }
     }
 
+    /// <summary>Forgets what could bring a tenant's erased text into new events.</summary>
+    public void Forget(TenantPath tenant)
+    {
+        tenant.Parents.Clear();
+        IntakeOf(tenant).Records.ForgetReleased();
+    }
+
     /// <inheritdoc cref="AuditIntake{T}.TryTakeQuestion" />
     public bool TryTakeQuestion(out TenantPath tenant, out EdgeInput question)
     {
@@ -70,7 +76,7 @@ internal sealed class HeldRecords(HeldRecords.Parser parse, Func<ClockReading, T
         return false;
     }
 
-    private static uint? SequenceOf(in Receipt receipt) => receipt.Mark.IsSet ? SourceMark.GroupOf(receipt.Mark.Origin) : null;
+    private static UInt128? SequenceOf(in Receipt receipt) => receipt.Mark.IsSet ? receipt.Mark.Origin : null;
 
     private AuditIntake<Receipt> IntakeOf(TenantPath tenant) =>
         _ofTenant.TryGetValue(tenant, out var known) ? known : _ofTenant[tenant] = new(tenant.Parts);

@@ -42,6 +42,49 @@ public sealed class AuditJoinerTests
         Assert.Equal(3, _log.Events.Count(one => one["message"].Contains(large, StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_sender_that_waits_after_each_record_causes_one_command(int records)
+    {
+        foreach (var record in Command("a")[..records])
+        {
+            _log.Take(record);
+            _log.Joiner.ReleaseParts(0, _log.Joiner.Taken);
+            Assert.False(_log.Joiner.Holds(0, _log.Joiner.Taken));
+            _log.Pass(0);
+        }
+
+        _log.Pass(2 * Second);
+        Assert.Equal(
+            ["auditd.part||/usr/bin/cat|", "auditd.part|||cat a", "auditd|command|/usr/bin/cat|cat a"],
+            _log.Events.Select(one => one.Of("event.dataset", "event.action", "process.executable", Line)));
+        Assert.Equal(JoinResult.Passed, new AuditLog().Take(_log.Events[0]["event.original"])); // As when an agent sends it.
+    }
+
+    [Fact]
+    public void The_lines_that_ausearch_puts_between_events_are_dropped_only_there()
+    {
+        var events = Read(["----", "time->Tue Dec  1 10:00:00 2026", .. Command("a"), "----", .. Command("b", 8), "time->now"]);
+        Assert.Equal(["----", "cat a", "cat b", "time->now"], events.Select(one => one[Line] is "" ? one["message"] : one[Line]));
+    }
+
+    [Fact]
+    public void Without_the_working_directory_a_name_is_resolved_by_its_parent_and_marked()
+    {
+        var only = Assert.Single(Read(
+            Call("syscall=87 items=2"), Record("PATH", "item=0 name=\"/etc\" nametype=PARENT"),
+            Record("PATH", "item=1 name=\"a\" nametype=DELETE")));
+        Assert.Equal(("/etc/a", true), (only["file.path"], only.IsIncomplete));
+    }
+
+    [Theory]
+    [InlineData("01/08/2027", "2027-01-08")]
+    [InlineData("08/01/2027", "2027-01-08")]
+    [InlineData("08/01/2026", "2026-08-01")]
+    public void A_date_of_ausearch_is_not_read_as_one_in_the_future(string written, string date) => Assert.StartsWith(
+        date, Read($"type=SYSCALL msg=audit({written} 10:00:00.250:7) : syscall=execve")[0]["@timestamp"], StringComparison.Ordinal);
+
     [Fact]
     public void A_title_that_overtakes_a_path_does_not_end_the_event()
     {

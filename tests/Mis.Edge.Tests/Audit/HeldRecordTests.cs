@@ -34,7 +34,7 @@ public sealed class HeldRecordTests
     }
 
     [Theory]
-    [InlineData(false, 100)]
+    [InlineData(false, 5)]
     [InlineData(true, 2_000)]
     public void A_question_waits_for_a_held_record_but_only_briefly_if_a_sender_does(bool isPosition, int milliseconds)
     {
@@ -45,8 +45,8 @@ public sealed class HeldRecordTests
             both.TakeAtEdge(input);
         }
 
-        both.Pass(milliseconds - 50);
-        for (var turn = 0; turn < 3; turn++) both.Pass(10);
+        both.Pass(milliseconds - 4);
+        for (var turn = 0; turn < 3; turn++) both.Pass(1);
         Assert.Equal((false, false, 0), (both.Edge.TryTakeDurable(out _), both.Agent.TryTakeDurable(out _), both.Agent.Waiting));
         for (var turn = 0; turn < 4; turn++) both.Pass(20);
         Assert.Equal((true, true, 1), (both.Edge.TryTakeDurable(out _), both.Agent.TryTakeDurable(out _), both.Agent.Waiting));
@@ -60,6 +60,18 @@ public sealed class HeldRecordTests
         var only = Assert.Single(both.Deliver(), one => one.GetProperty("event.dataset").GetString() == "auditd");
         Assert.Equal("cat a", only.GetProperty("process.command_line").GetString());
         Assert.Single(both.Sent);
+    }
+
+    [Fact]
+    public void A_held_record_keeps_back_no_mark_of_another_file()
+    {
+        using var edge = new SharedEdge();
+        var other = SourceMark.OriginOf("files", "auth.log");
+        Feed(edge, 0, [Call()]);
+        edge.Step(Message(0, "plain") with { Mark = new(other, 9) });
+        edge.Pass(500);
+        edge.Restart();
+        Assert.Equal((0, 9), (edge.Host.StoredNumber(0, Origin), edge.Host.StoredNumber(0, other)));
     }
 
     [Fact]

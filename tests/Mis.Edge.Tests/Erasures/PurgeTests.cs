@@ -36,6 +36,24 @@ public sealed class PurgeTests
         Assert.Empty(edge.Host.Sources.All.SelectMany(source => source.ReadSamples()));
     }
 
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(2, 1)]
+    public void After_the_requests_of_two_cores_a_late_audit_record_does_not_bring_its_event_back(int cores, int copies)
+    {
+        using var edge = new SharedEdge();
+        var records = Audit.AuditLog.Command(Secret);
+        foreach (var record in records[..2]) Take(record);
+        edge.Pass(3_000);
+        var request = Encoding.UTF8.GetBytes(ApiJson.Write(new PurgeRequest(7, DomainTenant.DefaultName, 0)));
+        foreach (var core in Enumerable.Range(1, cores)) edge.Receive($"core{core}", EnvelopeContent.PurgeRequest, request);
+        Take(records[2]);
+        edge.Pass(3_000);
+        Assert.Equal(copies, edge.MessagesOf(0).Count(message => message.Contains(Secret, StringComparison.Ordinal)));
+
+        void Take(string record) => edge.Step(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes(record)));
+    }
+
     [Fact]
     public void A_damaged_spool_stays_and_is_named_until_a_person_deletes_it()
     {

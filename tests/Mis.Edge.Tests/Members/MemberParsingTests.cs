@@ -37,9 +37,7 @@ public sealed class MemberParsingTests : IDisposable
             edge.Lines(Tcp, Numbered(RoutedMessages.MessagesMin));
             edge.EndTurn();
         });
-        // The edge joins the records of audit events first, and drops those that are repeated.
-        var unjoined = Examples.Count(line => !line.Contains("audit(", StringComparison.Ordinal));
-        Assert.InRange(counters[Parsed], 6 * unjoined, long.MaxValue);
+        Assert.InRange(counters[Parsed], 6 * Unjoined().Length, long.MaxValue);
     }
 
     [Fact]
@@ -92,9 +90,10 @@ public sealed class MemberParsingTests : IDisposable
             return new("m1", body);
         };
         using var edge = new FedEdge(_test, "pipeline: [{label: {zone: office}}]", ParserSet.Standard, null, members);
+        var lines = Unjoined();
         for (var round = 0; round < 500; round++)
         {
-            edge.Lines(Tcp, random.GetItems(Examples, RoutedMessages.MessagesMin));
+            edge.Lines(Tcp, random.GetItems(lines, RoutedMessages.MessagesMin));
             edge.EndTurn();
         }
 
@@ -294,6 +293,9 @@ public sealed class MemberParsingTests : IDisposable
     }
 
     public void Dispose() => _test.Dispose();
+
+    // The edge joins the records of audit events first, and drops those that are repeated.
+    private static string[] Unjoined() => [.. Examples.Where(line => !line.Contains("audit", StringComparison.Ordinal))];
 
     private static string Failed(string reason) => $"massif_member_failed_bundles_total{{reason=\"{reason}\"}}";
 

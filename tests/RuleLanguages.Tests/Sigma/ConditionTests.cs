@@ -65,6 +65,23 @@ public class ConditionTests
         Assert.Equal(["auditd", "linux.sysmon"], rule.Datasets);
     }
 
+    [Theory]
+    [InlineData("success: 'yes'", true)]
+    [InlineData("success: 'no'", false)]
+    [InlineData("syscall: rename, ses: 4", true)]
+    [InlineData("syscall: 82", true)]
+    [InlineData("nametype: DELETE, name: /etc/a", true)]
+    [InlineData("nametype: NORMAL", false)]
+    public void A_rule_for_auditd_has_the_names_and_values_of_its_records(string selection, bool isFound)
+    {
+        const string Stamp = "msg=audit(1796119200.100:7):";
+        const string Line = $"type=SYSCALL {Stamp} arch=c000003e syscall=82 success=yes ses=4 "
+            + $"type=PATH {Stamp} item=2 name=\"/etc/a\" nametype=DELETE type=PATH {Stamp} item=3 name=\"/etc/b\" nametype=CREATE";
+        var rule = SigmaEvents.Translate(
+            $"title: A\nlogsource: {{product: linux, service: auditd}}\ndetection: {{selection: {{{selection}}}, condition: selection}}");
+        Assert.Equal(isFound, rule.Finds(Line));
+    }
+
     [Fact]
     public void Too_many_levels_are_refused()
     {
