@@ -16,6 +16,16 @@ tables:
     Info: {labels.alert_severity: informational}
     Debug: {labels.alert_severity: informational}
 messages:
+  # A command line can imitate any later pair, so only the first one gives addresses.
+  - text:
+      - '<_ word>.<_ word>: <labels.severity, table priority word> <rule.name without => | connection=<descriptor word> <pairs>'
+      - '<_ word>.<_ word>: <labels.severity, table priority word> <rule.name without => (connection=<descriptor word> <pairs>)'
+    pairs: key=value
+    fields:
+      user: user.name unless <NA>
+      proc_exepath: process.executable
+      container_id: container.id unless host
+      container_name: container.name unless host
   - text:
       - '<_ word>.<_ word>: <labels.severity, table priority word> <rule.name without => | <pairs>'
       - '<_ word>.<_ word>: <labels.severity, table priority word> <rule.name without => (<pairs>)'
@@ -25,7 +35,7 @@ messages:
       user: user.name unless <NA>
       file: file.path unless <NA>
       fd.name: labels.descriptor unless <NA>
-      connection: labels.connection unless <NA> # No address, because a command line can imitate any pair
+      connection: labels.connection unless <NA>
       proc_exepath: process.executable
       container_id: container.id unless host
       container_name: container.name unless host
@@ -40,4 +50,6 @@ examples:
   - line: '<11>Dec  1 10:00:00 web-1 falco[700]: 2026-12-01T10:00:00.250000000+0000: Error File written below /etc file=/etc/a user=bob'
     fields: {rule.name: File written below /etc, labels.alert_severity: high}
   - line: '<13>Dec  1 10:00:00 web-1 falco: 10:00:00.250000000: Notice Odd connection | connection=192.0.2.5:40112->203.0.113.9:4444 user=root'
-    fields: {labels.connection: '192.0.2.5:40112->203.0.113.9:4444', source.ip: '', file.path: ''}
+    fields: {source.ip: 192.0.2.5, source.port: 40112, destination.ip: 203.0.113.9, destination.port: 4444, file.path: ''}
+  - line: '<13>Dec  1 10:00:00 web-1 falco: 10:00:00.250000000: Notice Odd program | command=a connection=192.0.2.5:40112->203.0.113.9:4444'
+    fields: {labels.connection: '192.0.2.5:40112->203.0.113.9:4444', source.ip: ''}
