@@ -87,9 +87,16 @@
 - name: 'R21: one core has the names of sources removed'
   patches:
     - file: src/Mis.Edge/Modules/ErasureModule.cs
-      find: '_parts.Domain.Quorums.Faults'
-      replace: '0'
+      find: 'age, _parts.Domain.Quorums.Faults'
+      replace: 'age, 0'
   test: PurgeTests.Two_cores_have_the_names_of_earlier_sources_removed_until_these_speak_again
+
+- name: 'R21: one core makes an edge forget processes and audit records'
+  patches:
+    - file: src/Mis.Edge/Modules/ErasureModule.cs
+      find: 'erasure.Cores.Count <= _parts.Domain.Quorums.Faults'
+      replace: 'erasure.Cores.Count <= 0'
+  test: PurgeTests.After_the_requests_of_two_cores_a_late_audit_record_does_not_bring_its_event_back
 
 - name: 'R21: an edge confirms before it has saved its sources'
   patches:

@@ -108,7 +108,8 @@ public sealed class AuditJoinerTests
     [Theory]
     [InlineData("argc=3 a0=\"a\" a1=\"b\"")]
     [InlineData("argc=2 a0=\"a\" a1_len=8 a1[0]=6162")]
-    public void Missing_arguments_mark_the_event(string arguments) => Assert.True(Read(Call(), Record("EXECVE", arguments))[0].IsIncomplete);
+    public void Missing_arguments_mark_the_event(string arguments) =>
+        Assert.True(Read(Call(), Record("EXECVE", arguments))[0].IsIncomplete);
 
     [Fact]
     public void The_rest_of_a_released_event_gives_the_whole_event()
@@ -144,7 +145,8 @@ public sealed class AuditJoinerTests
         var events = Read([Call(), Record("EXECVE", "argc=3 a0=\"sh\""), .. parts, Record("EXECVE", " a2=\"last\"")]);
         Assert.InRange(events.Count, 8, 10);
         Assert.All(events, one => Assert.Equal(("/usr/bin/cat", true), (one["process.executable"], one.IsIncomplete)));
-        Assert.Equal(parts, events.SelectMany(one => one["message"].Split('\n')).Where(line => line.Contains('[', StringComparison.Ordinal)));
+        var lines = events.SelectMany(one => one["message"].Split('\n'));
+        Assert.Equal(parts, lines.Where(line => line.Contains('[', StringComparison.Ordinal)));
     }
 
     [Fact]

@@ -9,5 +9,6 @@ internal sealed record LogSetting(string Name, string Step, IReadOnlyList<EventK
 {
     /// <summary>Returns whether an event of this kind shows that it is enabled.</summary>
     public bool IsShownBy(EventKind seen) => !seen.LacksCommandLine && Kinds.Any(kind => kind.Source() == seen.Source()
-        && (IsSource || kind.Dataset == EventKind.SharedDataset || (kind.Code == seen.Code && (kind.Code != "" || kind.Action == seen.Action))));
+        && (IsSource || kind.Dataset == EventKind.SharedDataset
+            || (kind.Code == seen.Code && (kind.Code != "" || kind.Action == seen.Action))));
 }
