@@ -28,6 +28,11 @@ internal sealed class RuleUpgrade
             else if (released[rule.Id].Any(original => AreEqual(current, original))) Updated.Add(rule);
             else Edited.Add(current);
         }
+
+        var removed = Removed.Select(IdOf).ToHashSet();
+        Dependent = [.. Added.Concat(Updated).Where(rule => rule.CountedRules().Any(removed.Contains))];
+        Added.RemoveAll(Dependent.Contains);
+        Updated.RemoveAll(Dependent.Contains);
     }
 
     /// <summary>Gets the built-in rules that the domain has never had.</summary>
@@ -41,6 +46,9 @@ internal sealed class RuleUpgrade
 
     /// <summary>Gets the built-in rules that are not added, because the user has removed them.</summary>
     public List<RuleDefinition> Removed { get; } = [];
+
+    /// <summary>Gets the rules that are not added or updated, because they count the alarms of one that the user has removed.</summary>
+    public List<RuleDefinition> Dependent { get; }
 
     /// <summary>Gets whether there is anything to add or update.</summary>
     public bool IsAvailable => Added.Count + Updated.Count > 0;

@@ -56,7 +56,10 @@ internal static class UpgradeCommand
     private static void Print(ParseResult parse, RuleUpgrade upgrade)
     {
         (string Action, List<RuleDefinition> Rules)[] groups =
-            [("add", upgrade.Added), ("update", upgrade.Updated), ("skip (edited)", upgrade.Edited), ("skip (removed)", upgrade.Removed)];
+        [
+            ("add", upgrade.Added), ("update", upgrade.Updated), ("skip (edited)", upgrade.Edited), ("skip (removed)", upgrade.Removed),
+            ("skip (needs a removed rule)", upgrade.Dependent),
+        ];
         if (groups.All(group => group.Rules.Count == 0)) return;
         var table = new TextTable("ACTION", "RULE", "TITLE");
         foreach (var (action, rules) in groups)

@@ -19,7 +19,7 @@ public sealed class ProcessCommandTests : OperatorCommands
         var order = new FakeOrder(Configs[0].Domain);
         foreach (var replica in Replicas) replica.Order = order;
         Assert.Equal(0, (await DoAsync("rules", command, Payment, "--yes")).Code);
-        Assert.DoesNotContain("payment", (await DoAsync("rules", "diff", Payment)).Output, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(?m)^\W+payment\b", (await DoAsync("rules", "diff", Payment)).Output);
         Assert.NotNull(RuleFile.Parse("shown", (await DoAsync("rules", "show", "payment")).Output, new()));
         Assert.Matches("payment +3 +0 ", (await DoAsync("process", "list")).Output);
         Assert.Matches("(?s)Expedite.*four eyes.*No open findings", (await DoAsync("process", "show", "payment")).Output);

@@ -96,6 +96,15 @@ public sealed class RuleUpgradeTests : OperatorCommands
         Assert.False(new RuleUpgrade(Without(next, "newer"), shipped).IsAvailable);
     }
 
+    [Fact]
+    public void A_new_rule_that_counts_a_removed_one_does_not_prevent_the_upgrade()
+    {
+        var shipped = $"{ShippedRules.Text}\n  - {{id: newer, version: 1, title: T, alarms_of: web-shell, key: [host.name?]}}";
+        var upgrade = new RuleUpgrade(Without(ShippedRules.FirstRelease, "web-shell"), shipped);
+        Assert.Equal("newer", Assert.Single(upgrade.Dependent).Id);
+        Assert.NotNull(Parse(upgrade.Apply(new())!).Find("linux-intrusion-steps"));
+    }
+
     private static RuleSet Parse(string rules) => RuleFile.Parse("rules", rules, new())!;
 
     private static string Without(string rules, string id) => RuleFileEdit.Replace(rules, one => one == id, "", new ConfigErrors())!;

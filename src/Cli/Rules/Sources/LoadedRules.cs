@@ -40,7 +40,8 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
         var errors = new ConfigErrors();
         var texts = files.Count > 0
             ? files.Select(file => (file, RuleSource.Load(file, errors, isPartial: true)?.Admit(file, "", errors)?.Rules)).ToList()
-            : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.Parse(file.Name, file.Text, errors))).ToList();
+            : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.ParsePartial(file.Name, file.Text, errors)))
+                .ToList();
         return Report.Errors(errors.Items, parse) is null ? [.. texts.Select(text => new LoadedRules(text.Item1, text.Item2!))] : null;
     }
 
