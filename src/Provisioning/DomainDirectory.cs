@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Storage;
 
@@ -106,7 +107,8 @@ public sealed class DomainDirectory(string path)
         var home = Path.Combine(path, "nodes");
         var inNodes = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 1 }; // Skips hidden ones.
         return Directory.Exists(home)
-            ? Directory.EnumerateFiles(home, "rules.yaml", inNodes).Order(StringComparer.Ordinal).Select(File.ReadAllText).FirstOrDefault()
+            ? Directory.EnumerateFiles(home, "rules.yaml", inNodes).Order(StringComparer.Ordinal)
+                .Select(file => PackedText.Unpack(File.ReadAllText(file), out _)).FirstOrDefault()
             : null;
     }
 

@@ -12,6 +12,7 @@ namespace Massif.Admin;
 internal sealed class ChartExport(string directory, DomainDescription domain)
 {
     private const int MaxObjectBytes = 1024 * 1024;
+    private const string RulesName = "rules.yaml";
 
     private readonly Lines _values = new(), _secrets = new(), _configs = new();
     private readonly List<(string Id, string Sentence)> _unusualNeeds = [];
@@ -56,7 +57,11 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
 
     // Any other file may be a token or a key.
     private static bool IsPublic(string name) =>
-        name is "node.yaml" or "console.yaml" or "domain.yaml" or "rules.yaml" or "ca.pem" or "cert.pem";
+        name is "node.yaml" or "console.yaml" or "domain.yaml" or RulesName or "ca.pem" or "cert.pem";
+
+    private static bool IsTooLarge(List<(string Name, byte[] Bytes)> files) => files.Sum(file => file.Bytes.Length) > MaxObjectBytes;
+
+    private static byte[] Packed(byte[] rules) => Encoding.UTF8.GetBytes(PackedText.Compress(Encoding.UTF8.GetString(rules)));
 
     private string HomeOf(string id) => Path.GetFullPath(Path.Combine(directory, domain.Find(id) is null ? "clients" : "nodes", id));
 
@@ -112,7 +117,8 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         var files = Directory.GetFiles(HomeOf(id), "*", new EnumerationOptions { RecurseSubdirectories = true })
             .Where(file => !file.StartsWith($"{data.TrimEnd('/')}/", StringComparison.Ordinal) && Path.GetFileName(file) != "ca.key")
             .Order(StringComparer.Ordinal).Select(file => Read(file, Path.GetRelativePath(HomeOf(id), file))).ToList();
-        if (files.Sum(file => file.Bytes.Length) > MaxObjectBytes) throw Failure.Invalid($"The files of {id} exceed Kubernetes' 1 MiB.");
+        if (IsTooLarge(files)) files = files.ConvertAll(file => file.Name == RulesName ? (file.Name, Packed(file.Bytes)) : file);
+        if (IsTooLarge(files)) throw Failure.Invalid($"The files of {id} exceed Kubernetes' 1 MiB.");
         _configs.Add($"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: \"{id}\"}}\ndata:");
         _secrets.Add($"---\napiVersion: v1\nkind: Secret\nmetadata: {{name: \"{id}\"}}\ndata:");
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -137,7 +143,8 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         }
 
         (string Name, byte[] Bytes) Read(string file, string name) =>
-            new FileInfo(file).Length > MaxObjectBytes || !name.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '/')
+            (name != RulesName && new FileInfo(file).Length > MaxObjectBytes)
+            || !name.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '/')
                 ? throw Failure.Invalid($"{file}: Kubernetes allows up to 1 MiB, and names of letters, digits, '.', '-' and '_'.")
                 : (name, name is "node.yaml" or "console.yaml" ? Encoding.UTF8.GetBytes(settings) : File.ReadAllBytes(file));
     }

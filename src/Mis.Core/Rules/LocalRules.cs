@@ -8,5 +8,10 @@ namespace Massif.Mis.Core;
 public static class LocalRules
 {
     /// <summary>Reads a rule file. Returns null if it has errors, which are added to <paramref name="errors"/>.</summary>
-    public static RuleSet? Load(string path, ConfigErrors errors) => RuleFile.Read(YamlDocument.Load(path, errors), errors);
+    /// <remarks>A pod's copy can be a <see cref="PackedText"/>.</remarks>
+    public static RuleSet? Load(string path, ConfigErrors errors)
+    {
+        var file = YamlDocument.Load(path, errors);
+        return file?.Has("packed") == true ? RuleFile.Parse(path, File.ReadAllText(path), errors) : RuleFile.Read(file, errors);
+    }
 }

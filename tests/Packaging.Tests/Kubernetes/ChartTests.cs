@@ -23,6 +23,9 @@ public sealed class ChartTests(Packages packages) : IDisposable
         if helm template "$chart" -f k/values.yaml --set nodes.core1.storrage=1Gi; then exit 1; fi
         massif domain kubernetes --out k --domain d --node core2
         [[ $(grep -c 'kind: Secret' k/secrets.yaml) == 1 ]]
+        massif check-config d/nodes/core2/node.yaml >plain
+        grep -o 'packed: [A-Za-z0-9+/=]*' k/configmaps.yaml >d/nodes/core2/rules.yaml
+        massif check-config d/nodes/core2/node.yaml | diff plain -
         { massif domain kubernetes --out k --domain d --node operator 2>&1 || true; } | grep 'no keys of "operator"'
         """);
 
