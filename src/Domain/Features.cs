@@ -334,6 +334,9 @@ public enum Feature
 
     /// <summary>Edges send their small batches together, which rules that count by arrival could not put in order.</summary>
     PacedRounds,
+
+    /// <summary>A decision can carry signed notes, such as the commit that it comes from.</summary>
+    DecisionNotes,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

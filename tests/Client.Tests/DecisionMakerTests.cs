@@ -63,7 +63,7 @@ public sealed class DecisionMakerTests : IAsyncLifetime, IDisposable
         var other = Rules.Replace("id: one", "id: other", StringComparison.Ordinal);
         var text = new RulesDecision(other, RulesDecision.HashOf("")).ToString();
         Rival(decision => decision with { Text = text, Time = decision.Time.AddSeconds(-1) });
-        Assert.NotEmpty(await DecisionMaker.ReplaceRulesAsync(_client, _domain, "ann", _keys.Signature, ("", Rules), default));
+        Assert.NotEmpty(await MakeAsync(DecisionKind.Rules, new RulesDecision(Rules, RulesDecision.HashOf("")).ToString()));
         Assert.Contains("id: other,", _order.Rules.Text, StringComparison.Ordinal);
     }
 

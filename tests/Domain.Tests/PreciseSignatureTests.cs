@@ -31,6 +31,34 @@ public sealed class PreciseSignatureTests : IDisposable
         Assert.Equal(code, read.Verify(domain)?.Code);
     }
 
+    [Fact]
+    public void Notes_are_signed_and_need_their_feature_level()
+    {
+        var domain = At(Feature.DecisionNotes.Level());
+        var notes = DecisionNotes.None.Add(DecisionNotes.Config, "9c1e").Add(DecisionNotes.Commit, "4f2a");
+        var file = SignedText.SignPrecise(domain, "alarms", "al", _keys.Signature, Time, "x", notes).ToString();
+        Assert.Contains("# signed: alarms;commit=4f2a;config=9c1e ", file, StringComparison.Ordinal);
+        Assert.True(SignedText.TryParse(file, out var read));
+        Assert.Equal(("alarms", "x\n", "4f2a"), (read.Kind, read.Text, read.Proof.Notes![DecisionNotes.Commit]));
+        Assert.Null(read.Verify(domain));
+        Assert.Equal(RejectionCodes.Unsupported, read.Verify(At(Feature.DecisionNotes.Level() - 1))?.Code);
+        Assert.Equal(RejectionCodes.Unauthenticated, (read with { Notes = notes.SetItem("commit", "4f2b") }).Verify(domain)?.Code);
+        Assert.Equal(RejectionCodes.Unauthenticated, (read with { Notes = DecisionNotes.None }).Verify(domain)?.Code);
+    }
+
+    [Theory]
+    [InlineData("alarms;b=1;a=1")]
+    [InlineData("alarms;a=1;a=1")]
+    [InlineData("alarms;a=")]
+    [InlineData("alarms;a=1;b=1;c=1;d=1;e=1")]
+    [InlineData("domain;a=1")]
+    [InlineData(Claim.Kind + ";a=1")]
+    public void Notes_have_one_form_and_only_decisions_have_them(string kind)
+    {
+        var file = SignedText.SignPrecise(At(2), "alarms", "al", _keys.Signature, Time, "x").ToString();
+        Assert.False(SignedText.TryParse(file.Replace("alarms", kind, StringComparison.Ordinal), out _));
+    }
+
     /// <summary>Builds the signed bytes as docs/internals/formats.md describes them.</summary>
     [Fact]
     public void A_history_entry_can_be_verified_without_the_text()

@@ -199,7 +199,7 @@ internal sealed class DomainSession : OperationContext, IDisposable
     {
         var (id, key) = ReadKey();
         if (NeedsApproval(kind, id))
-            throw ProposalFile.Create(this, SignedText.Propose(View!, kind, id, key, TimeProvider.System.GetUtcNow(), text));
+            throw ProposalFile.Create(this, SignedText.Propose(View!, kind, id, key, TimeProvider.System.GetUtcNow(), text, Notes));
     }
 
     // Clients follow new keys in memory. The session's own description changes only when it is asked to catch up.

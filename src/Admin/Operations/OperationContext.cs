@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -31,6 +32,9 @@ internal abstract class OperationContext
 
     /// <summary>Gets whether operations on rules read and change those that the provider shares with all tenants.</summary>
     public bool UsesSharedRules { get; init; }
+
+    /// <summary>Gets or sets the <see cref="DecisionNotes"/> that every decision of this context carries.</summary>
+    public ImmutableSortedDictionary<string, string> Notes { get; set; } = DecisionNotes.None;
 
     /// <summary>Gets the clock by which the guards of a change wait for the cores.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -80,7 +84,7 @@ internal abstract class OperationContext
     {
         var (id, key) = SignerOf(kind);
         if (IsDryRun) throw new DryRunException { Decision = SignedText.Sign(View!, kind, id, key, DateTimeOffset.UtcNow, text) };
-        return DecisionMaker.MakeAsync(Cores, Domain!, kind, id, key, text, cancel);
+        return DecisionMaker.MakeAsync(Cores, Domain!, kind, (id, key), text, Notes, cancel);
     }
 
     /// <summary>Replaces the decided rules, unless they are no longer <paramref name="before"/>.</summary>
@@ -105,10 +109,7 @@ internal abstract class OperationContext
                 throw Failure.NotDone([.. reasons, "The upload of the rules did not finish, so the cores keep their current rules."]);
         }
 
-        ProposeIfRequired(DecisionKind.Rules, new RulesDecision(after, RulesDecision.HashOf(before)).ToString());
-        var (id, key) = SignerOf(DecisionKind.Rules);
-        if (await DecisionMaker.ReplaceRulesAsync(Cores, Domain!, id, key, (before, after), cancel) is [_, ..] errors)
-            throw Failure.NotDone(errors);
+        await DecideAsync(DecisionKind.Rules, new RulesDecision(after, RulesDecision.HashOf(before)).ToString(), cancel);
     }
 
     /// <summary>Waits until reads show a decision, if the user reads again at once. They may reach other cores than the receipt.</summary>

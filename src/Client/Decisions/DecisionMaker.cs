@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Contracts;
 using Massif.Domain;
 using NSec.Cryptography;
@@ -18,8 +19,15 @@ public static class DecisionMaker
     /// <param name="text">The text.</param>
     /// <param name="cancel">Ends the waiting; the decision may still take effect.</param>
     public static Task<IReadOnlyList<string>> MakeAsync(
-        VotingClient client, DomainDescription domain, string kind, string id, Key key, string text, CancellationToken cancel)
+        VotingClient client, DomainDescription domain, string kind, string id, Key key, string text, CancellationToken cancel) =>
+        MakeAsync(client, domain, kind, (id, key), text, DecisionNotes.None, cancel);
+
+    /// <summary>The same, with <see cref="DecisionNotes"/>.</summary>
+    public static Task<IReadOnlyList<string>> MakeAsync(
+        VotingClient client, DomainDescription domain, string kind, (string Id, Key Key) signer, string text,
+        ImmutableSortedDictionary<string, string> notes, CancellationToken cancel)
     {
+        var (id, key) = signer;
         if (domain.FindTenant(client.Options.Tenant) is not { } tenant)
             return Task.FromResult<IReadOnlyList<string>>([$"The domain has no tenant {client.Options.Tenant}."]);
         if (domain.Approvals.Missing(kind, domain.AllOperators().Where(one => one.Id == id)) is { } rule)
@@ -33,18 +41,10 @@ public static class DecisionMaker
         return SubmitAsync(client, domain, Sign(domain), Sign, cancel);
 
         SignedText Sign(DomainDescription current) =>
-            SignedText.SignPrecise(current.ViewOf(tenant), kind, id, key, TimeProvider.System.GetUtcNow(), text);
+            SignedText.SignPrecise(current.ViewOf(tenant), kind, id, key, TimeProvider.System.GetUtcNow(), text, notes);
     }
 
-    /// <summary>Like <see cref="MakeAsync"/>, for rules. Fails if the rules are no longer the ones that the new text is based on.</summary>
-    public static Task<IReadOnlyList<string>> ReplaceRulesAsync(
-        VotingClient client, DomainDescription domain, string id, Key key, (string Before, string After) rules, CancellationToken cancel)
-    {
-        var text = new RulesDecision(rules.After, RulesDecision.HashOf(rules.Before)).ToString();
-        return MakeAsync(client, domain, DecisionKind.Rules, id, key, text, cancel);
-    }
-
-    /// <summary>Like <see cref="MakeAsync"/>, for a decision that is already signed.</summary>
+    /// <summary>Submits a decision that is already signed, with the same result.</summary>
     public static Task<IReadOnlyList<string>> SubmitAsync(
         VotingClient client, DomainDescription domain, SignedText decision, CancellationToken cancel) =>
         SubmitAsync(client, domain, decision, null, cancel);

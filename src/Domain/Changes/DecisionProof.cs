@@ -15,4 +15,8 @@ public sealed record DecisionProof(string Digest, string TextSha256, string Sign
     /// <summary>Gets the signatures of further administrators. Absent if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Approval>? Approvals { get; init; }
+
+    /// <summary>Gets the signed notes, such as the commit that the decision comes from. Absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SortedDictionary<string, string>? Notes { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
@@ -54,6 +55,9 @@ public sealed record SignedText(
     /// <summary>Gets the tenant in which it is decided. On the wire, that precedes the kind, as in <c>acme/rules</c>.</summary>
     public string Tenant { get; init; } = DomainTenant.DefaultName;
 
+    /// <summary>Gets the <see cref="DecisionNotes"/>. On the wire they follow the kind, so the signature covers them.</summary>
+    public ImmutableSortedDictionary<string, string> Notes { get; init; } = DecisionNotes.None;
+
     /// <summary>Gets until when a proposal can be applied; null for a decision that one operator signs and submits at once.</summary>
     public DateTimeOffset? Expires { get; init; }
 
@@ -86,13 +90,14 @@ public sealed record SignedText(
     /// <summary>Gets what a history entry keeps of the signature.</summary>
     public DecisionProof Proof => new(Digest.ToString(), TextSha256, Convert.ToBase64String(Signature.Span))
     {
+        Notes = Notes.IsEmpty ? null : new(Notes, StringComparer.Ordinal),
         Expires = Expires,
         Approvals = Approvals.Count > 0 ? Approvals : null,
     };
 
     private string TextSha256 => Digest.Of(Encoding.UTF8.GetBytes(Text)).ToString();
 
-    private string WireKind => DomainTenant.Qualify(Tenant, Kind);
+    private string WireKind => DomainTenant.Qualify(Tenant, Kind) + DecisionNotes.Write(Notes);
 
     /// <summary>Signs a text with a time in whole seconds, which is valid at every feature level.</summary>
     /// <param name="domain">The domain in its present epoch.</param>
@@ -105,14 +110,18 @@ public sealed record SignedText(
         SignAt(domain, kind, id, key, DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds()), text);
 
     /// <summary>Like <see cref="Sign"/>, for a decision that <see cref="IsPrecise"/>.</summary>
-    public static SignedText SignPrecise(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text) =>
-        SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text);
+    public static SignedText SignPrecise(
+        DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text,
+        ImmutableSortedDictionary<string, string>? notes = null) =>
+        SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text, notes: notes);
 
     /// <summary>Like <see cref="SignPrecise"/>, for a proposal that is valid as long as the domain allows.</summary>
-    public static SignedText Propose(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
+    public static SignedText Propose(
+        DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text,
+        ImmutableSortedDictionary<string, string>? notes = null)
     {
         var expires = DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds()).AddHours(domain.Approvals.ValidHours);
-        return SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text, expires);
+        return SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text, expires, notes);
     }
 
     /// <summary>Reads what <see cref="ToString"/> wrote. False if there is no line with a signature, or another form.</summary>
@@ -126,6 +135,7 @@ public sealed record SignedText(
         if (start == 0 || !file.AsSpan(start).StartsWith(Mark, StringComparison.Ordinal)) return false;
         if (file[(start + Mark.Length)..^1].Split(' ') is not [var wireKind, var epoch, var id, var time, var signature]) return false;
         var (tenant, kind) = DomainTenant.Split(wireKind);
+        if (DecisionNotes.Take(ref kind) is not { } notes) return false;
         if (kind.Length is 0 or > KindMax || !kind.All(c => char.IsAsciiLetterLower(c) || c == '_')) return false;
         var bytes = new byte[SignatureAlgorithm.Ed25519.SignatureSize];
         if (!uint.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -133,7 +143,14 @@ public sealed record SignedText(
             || !Convert.TryFromBase64String(signature, bytes, out var length) || length != bytes.Length)
             return false;
         var expires = until is [var end] ? ParseTime(end) : null;
-        found = new(kind, number, id, at, file[..start], bytes) { Tenant = tenant, Ends = ends, Expires = expires, Approvals = approvals };
+        found = new(kind, number, id, at, file[..start], bytes)
+        {
+            Tenant = tenant,
+            Notes = notes,
+            Ends = ends,
+            Expires = expires,
+            Approvals = approvals,
+        };
         return found.ToString() == whole; // One form only, so that equal decisions have equal bytes.
     }
 
@@ -194,6 +211,8 @@ public sealed record SignedText(
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which can sign only on behalf of a user");
         if (signer.Role != OperatorRole.Console && PersonName is not null)
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is not a console");
+        if (!Notes.IsEmpty && !domain.Has(Feature.DecisionNotes))
+            return new(RejectionCodes.Unsupported, Feature.DecisionNotes.UpgradeMessage("it requires"));
         var isLevel1 = !domain.Has(Feature.Receipts);
         if (isLevel1 && !Level1Signatures.Supports(Kind, IsPrecise))
             return new(RejectionCodes.Unsupported, Feature.Receipts.UpgradeMessage("it requires"));
@@ -270,11 +289,13 @@ public sealed record SignedText(
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     internal static SignedText SignAt(
-        DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text, DateTimeOffset? expires = null)
+        DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text, DateTimeOffset? expires = null,
+        ImmutableSortedDictionary<string, string>? notes = null)
     {
         var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default)
         {
             Tenant = domain.Tenant.Name,
+            Notes = notes ?? DecisionNotes.None,
             Expires = expires,
         };
         return signed with { Signature = SignatureAlgorithm.Ed25519.Sign(key, signed.MessageFor(domain)) };

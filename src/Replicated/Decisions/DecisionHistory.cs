@@ -26,7 +26,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
         .With<PastDecision>("number time decided_at operator kind epoch changes details proof")
-        .With<DecisionProof>("digest text_sha256 signature expires approvals")
+        .With<DecisionProof>("digest text_sha256 signature expires approvals notes")
         .With<Approval>("operator signature");
 
     private static readonly string[] FrequentKinds =

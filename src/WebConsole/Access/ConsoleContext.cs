@@ -83,7 +83,7 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     {
         if (Proposals is null || !user.MayPropose(kind)) return;
         if (MissingFor(kind) is not { } rule) return;
-        Proposals.Add(SignedText.Propose(key!.Domain, kind, user.Signer, key.Key, TimeProvider.System.GetUtcNow(), text));
+        Proposals.Add(SignedText.Propose(key!.Domain, kind, user.Signer, key.Key, TimeProvider.System.GetUtcNow(), text, Notes));
         throw new OperationException(FailureKind.NeedsApproval, $"{Proposed}: the change waits on the Proposals page for {rule} to sign.");
     }
 
