@@ -335,7 +335,7 @@ public enum Feature
     /// <summary>Edges send their small batches together, which rules that count by arrival could not put in order.</summary>
     PacedRounds,
 
-    /// <summary>A decision can carry signed notes, such as the commit that it comes from.</summary>
+    /// <summary>A decision can carry signed notes, such as the commit that it comes from, and tuning can end at a fixed time.</summary>
     DecisionNotes,
 }
 

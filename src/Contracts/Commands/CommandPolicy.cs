@@ -57,7 +57,7 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     }
 
     /// <summary>Reads the keys of a policy.</summary>
-    internal static CommandPolicy Read(YamlMap root) => new(
+    public static CommandPolicy Read(YamlMap root) => new(
         [
             .. root.Values<CommandClass>(
                 "second_person",

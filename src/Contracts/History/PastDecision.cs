@@ -62,7 +62,14 @@ public sealed record PastDecision(
         : string.Join(", ", (Proof?.Approvals ?? []).Select(one => one.Operator).Prepend(Operator));
 
     /// <summary>Returns what changed, for people.</summary>
-    public IReadOnlyList<string> Lines() => Details is null ? Changes : ChangeWording.Lines(Details);
+    public IReadOnlyList<string> Lines() => Details is null ? Changes : [.. ChangeWording.Lines(Details), .. Origin()];
+
+    private IEnumerable<string> Origin()
+    {
+        if (Proof?.Notes?.GetValueOrDefault(DecisionNotes.Config) is not { } hash) yield break;
+        var commit = Proof.Notes.GetValueOrDefault(DecisionNotes.Commit);
+        yield return $"from configuration {hash[..Math.Min(hash.Length, 12)]}{(commit is null ? "" : $", commit {commit}")}";
+    }
 }
 
 /// <summary>Writes and reads decisions as JSON.</summary>

@@ -26,7 +26,8 @@ public static class TuningApi
         _ => null,
     };
 
-    private static string Terms(Change c) => (c["seconds"] is null ? "" : $" for {ReleasedWording.Length(c)}") + ReleasedWording.Reason(c);
+    private static string Terms(Change c) => (c["seconds"] is null ? "" : $" for {ReleasedWording.Length(c)}")
+        + (c["until"] is null ? "" : $" until {ReleasedWording.Until(c)}") + ReleasedWording.Reason(c);
 }
 
 /// <summary>The rules that are switched off.</summary>

@@ -20,6 +20,13 @@ public sealed record TuningEdit(
     /// <summary>The limits for disabled rules, and for the characters of a condition.</summary>
     public const int RulesMax = 5_000, WhereMax = 2_000;
 
+    /// <summary>Gets when it ends, in seconds since 1970 UTC. It replaces <see cref="Seconds"/>, from feature level 5.</summary>
+    public long? Until { get; init; }
+
+    /// <summary>Returns when it ends if it is applied at a time; null for never.</summary>
+    public DateTimeOffset? EndFrom(DateTimeOffset now) =>
+        Until is { } end ? DateTimeOffset.FromUnixTimeSeconds(end) : Seconds is { } seconds ? now.AddSeconds(seconds) : null;
+
     /// <summary>Reads the text of a decision; null if it has errors.</summary>
     public static TuningEdit? Parse(string text, ConfigErrors errors)
     {
@@ -37,7 +44,9 @@ public sealed record TuningEdit(
         { Reason.Length: > AlarmAction.TextMax } => Invariant($"a reason can have at most {AlarmAction.TextMax} characters"),
         { Where.Length: > WhereMax } => Invariant($"a condition can have at most {WhereMax} characters"),
         _ when Seconds < 1 || Seconds > (long)AlarmAction.ExceptionMax.TotalSeconds => "the duration must be from 1 second to 366 days",
-        { Do: Except } when string.IsNullOrWhiteSpace(Where) || string.IsNullOrWhiteSpace(Reason) || Seconds is null =>
+        { Until: not null } when Until is < 1 or > uint.MaxValue || Seconds is not null || Do is not (Disable or Except) =>
+            "until must be a time, and replaces the duration of disable and except",
+        { Do: Except } when string.IsNullOrWhiteSpace(Where) || string.IsNullOrWhiteSpace(Reason) || (Seconds ?? Until) is null =>
             "an exception needs a condition, a duration and a reason",
         (Disable, _, _, _, null, null) or (Enable, _, _, null, null, null) => null,
         (Except, [_], _, _, _, null) or (Unexcept, [_], _, null, null, > 0) => null,
@@ -48,7 +57,9 @@ public sealed record TuningEdit(
     public IReadOnlyList<Change> Describe()
     {
         var code = Do switch { Disable => "rule.disabled", Enable => "rule.enabled", Except => "rule.excepted", _ => "exception.ended" };
-        (string, object?)[] terms = [("exception", Exception), ("where", Where), ("seconds", Seconds), ("reason", Reason)];
+        var until = Until is null ? null : EndFrom(default);
+        (string, object?)[] terms =
+            [("exception", Exception), ("where", Where), ("seconds", Seconds), ("until", until), ("reason", Reason)];
         return [.. Rules.Select(id => Change.Of(code, ("rule", id)).With(terms))];
     }
 

@@ -25,9 +25,12 @@ public static class CentralMeaning
     {
         var earlier = revisions.SelectMany(UnmarkedIn).Intersect(UnmarkedIn(text));
         var marks = EarlierConditions.Of(CentralCheck.ConditionsIn(text).Except(earlier)).Kept.Select(MarkOf);
-        var lines = text.Split('\n')[..^1].Where(line => !line.StartsWith(Prefix, StringComparison.Ordinal));
-        return string.Concat(lines.Concat(marks).Select(line => $"{line}\n"));
+        return WithoutMarks(text) + string.Concat(marks.Select(line => $"{line}\n"));
     }
+
+    /// <summary>Returns a text, which is empty or ends with a line feed, as its author wrote it.</summary>
+    public static string WithoutMarks(string text) => string.Concat(
+        text.Split('\n')[..^1].Where(line => !line.StartsWith(Prefix, StringComparison.Ordinal)).Select(line => $"{line}\n"));
 
     private static string MarkOf(string condition) =>
         Prefix + string.Concat(condition.ReplaceLineEndings(" ").Select(one => char.IsControl(one) ? ' ' : one)).Trim();

@@ -226,7 +226,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     {
         (_now, _change) = (now, _change + 1);
         if (edit.Exception is { } number) End(number, who);
-        else Add(new(0, edit.Rules[0], [], now, now.AddSeconds(edit.Seconds!.Value), who, edit.Reason!, "") { Where = edit.Where });
+        else Add(new(0, edit.Rules[0], [], now, edit.EndFrom(now)!.Value, who, edit.Reason!, "") { Where = edit.Where });
     }
 
     /// <summary>Counts the events that an exception has suppressed.</summary>

@@ -31,7 +31,7 @@ public sealed class RuleSwitches(DomainDescription domain)
     {
         var kept = Without([.. edit.Rules]).Where(one => one.HoldsAt(now)).ToList();
         if (edit.Do == TuningEdit.Disable)
-            kept.Add(new(edit.Rules, now, who, edit.Seconds is { } seconds ? now.AddSeconds(seconds) : null, edit.Reason));
+            kept.Add(new(edit.Rules, now, who, edit.EndFrom(now), edit.Reason));
         return kept;
     }
 

@@ -40,7 +40,8 @@ internal static class ReplicatedRules
     public static StateModule CreateTuning(ModuleSet state)
     {
         var correlation = state.Get<Correlation>();
-        var handler = new TuningHandler(correlation, state.Get<AlarmTriage>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
+        var handler = new TuningHandler(
+            correlation, state.Get<AlarmTriage>(), state.Get<AgreedPolicy>().ActsWithoutApproval, state.Domain.Has(Feature.DecisionNotes));
         var bytes = 16 * 1024L * (RuleSwitches.MostOf(state.Domain.Tenant) + state.Get<AlarmTriage>().ExceptionLimit);
         return new(Feature.Tuning, [correlation.Switches], [handler], [new("disabled rules and conditions of exceptions", bytes)]);
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Configuration;
@@ -12,7 +13,8 @@ using static System.FormattableString;
 namespace Massif.Replicated.Rules;
 
 /// <summary>Disables and enables rules, and adds and ends exceptions with a condition.</summary>
-internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage, Func<RuleDefinition, bool> actsWithoutApproval)
+internal sealed class TuningHandler(
+    Correlation correlation, AlarmTriage triage, Func<RuleDefinition, bool> actsWithoutApproval, bool hasEndTimes)
     : DecisionHandler<TuningEdit>(DecisionKind.Tuning, correlation.Switches.Name)
 {
     private const int CharactersPerRule = 8_000; // All conditions of a rule can run for each of its matches.
@@ -20,7 +22,14 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
 
     private RuleSwitches Switches => correlation.Switches;
 
-    protected override TuningEdit? Parse(string text, ConfigErrors errors) => TuningEdit.Parse(text, errors);
+    protected override TuningEdit? Parse(string text, ConfigErrors errors)
+    {
+        var edit = TuningEdit.Parse(text, errors);
+        // Cores of the last release reject the key, whatever its value.
+        if (edit is null || hasEndTimes || !JsonElement.Parse(text).TryGetProperty("until", out _)) return edit;
+        errors.Add(DecisionKind.Tuning, 0, "until", Feature.DecisionNotes.UpgradeMessage());
+        return null;
+    }
 
     /// <summary>Disabling is like removing a rule. Everything else, including a new expiry, is like adding or changing it.</summary>
     protected override Permission? Requires(TuningEdit request, SignedText decision)
@@ -52,6 +61,8 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
             return exists ? null : Invariant($"there is no active exception {number} with a condition for {edit.Rules[0]}");
         }
 
+        if (edit.Until is not null && edit.EndFrom(now) - now is var span && (span <= TimeSpan.Zero || span > AlarmAction.ExceptionMax))
+            return "until must be within the next 366 days";
         if (limitsPatterns && edit.Where is { } where && ExcessIn(where, now) is { } excess) return excess;
         if (correlation.Rules.TuningError(edit.Rules, edit.Where, correlation.HasFuel, correlation.Dialect) is { } error) return error;
         if (!correlation.HasFuel && CostlyExpressions.ErrorInException(edit.Where) is { } cost) return cost;

@@ -44,6 +44,21 @@ public sealed class TuningTests
         Assert.Equal(["any 6", "guess 3"], Alarms.Order().TakeLast(2));
     }
 
+    [Fact]
+    public void A_fixed_end_does_not_depend_on_when_the_decision_is_applied()
+    {
+        Deploy(Guess);
+        var end = _rig.Second + 600;
+        Assert.Equal(Invalid, Tune(Except("guess") with { Seconds = null, Until = _rig.Second - 1 }));
+        Assert.Equal(Invalid, Tune(Except("guess") with { Seconds = null, Until = end + (367 * 86_400) }));
+        Assert.Null(Tune(Except("guess") with { Seconds = null, Until = end }));
+        Assert.Equal(DateTimeOffset.FromUnixTimeSeconds(end), Assert.Single(_rig.State.Triage.After(0).Exceptions).Exception.Until);
+
+        _rig = new(Feature.DecisionNotes.Level() - 1);
+        Deploy(Guess);
+        Assert.Equal(Invalid, Tune(Except("guess") with { Seconds = null, Until = end }));
+    }
+
     [Theory]
     [InlineData(true, true)]
     [InlineData(true, false)]
