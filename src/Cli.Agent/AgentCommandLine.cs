@@ -37,7 +37,9 @@ internal static class AgentCommandLine
         {
             AgentCommand.Create(AgentJoinCommand.Create()),
             FileCheck
-                .CreateCommand("agent.yaml, probe and parser files, OSSIM plugins (*.cfg), or GeoIP databases (*.mmdb)", Check)
+                .CreateCommand(
+                    "agent.yaml, probe and parser files, OSSIM plugins (*.cfg), or GeoIP databases (*.mmdb)",
+                    (_, _, _) => Task.FromResult<FileCheck.Check>(Check))
                 .WithExamples("massif check-config /etc/massif/agent.yaml"),
             GetCommand.Create(),
             HelpCommand

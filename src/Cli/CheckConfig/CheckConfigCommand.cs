@@ -17,21 +17,35 @@ namespace Massif.Cli;
 internal static class CheckConfigCommand
 {
     /// <summary>Makes the command.</summary>
-    public static Command Create() => FileCheck
-        .CreateCommand(
+    public static Command Create()
+    {
+        var (own, domain) = (new ParsersOption(), OperatorAccess.DomainOption());
+        var command = FileCheck.CreateCommand(
             "node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, pair.yaml, member.yaml, " +
             "members.yaml, warden.yaml, policy, rule, probe, and parser files, OSSIM plugins (*.cfg), or GeoIP databases (*.mmdb)",
-            Check,
-            AddressWarning.OfFile)
-        .WithExamples(
+            PrepareAsync,
+            AddressWarning.OfFile);
+        command.Add(own);
+        command.Add(domain);
+        return command.WithExamples(
             "massif check-config /etc/massif/nodes/core1/node.yaml",
             "massif check-config /etc/massif/domain.yaml /etc/massif/nodes/*/node.yaml");
 
+        // A node's files are checked before the cores run, so they are asked for those only on request.
+        async Task<FileCheck.Check> PrepareAsync(ParseResult parse, string[] files, CancellationToken cancel)
+        {
+            var asksCores = parse.GetResult(domain) is { Implicit: false }
+                || (DomainRules.HasDomain(parse) && files.Any(file => FileCheck.KindOf(file) == "rules"));
+            var parsers = await own.ReadAsync(parse, asksCores, cancel);
+            return (path, warnings) => Check(path, parsers, warnings);
+        }
+    }
+
     /// <summary>Checks a <c>node.yaml</c> with all files that it names, including the rules.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="examples">Whether to run the examples of the rules, which takes a second.</param>
+    /// <param name="examples">The parsers for the examples of the rules; null to skip those, which take a second.</param>
     /// <param name="warnings">Gets warnings about the rules.</param>
-    public static IReadOnlyList<ConfigError> CheckNode(string path, bool examples = false, HashSet<string>? warnings = null)
+    public static IReadOnlyList<ConfigError> CheckNode(string path, OwnParsers? examples = null, HashSet<string>? warnings = null)
     {
         var errors = new List<ConfigError>(NodeConfig.Check(path, EdgeOptions.Read));
         var rules = NodeOptions.RulesFileIn(path);
@@ -52,7 +66,7 @@ internal static class CheckConfigCommand
             var (content, domain) = (ReadOrNull(rules), DomainOf(path));
             var level = domain?.FeatureLevel;
             if (content is not null && valid.Exists(known => known.Level == level && known.Content.SequenceEqual(content))) continue;
-            var found = CheckRules(rules, examples: false, domain);
+            var found = CheckRules(rules, examples: null, domain);
             errors.AddRange(found);
             if (found.Count == 0 && content is not null) valid.Add((level, content));
         }
@@ -88,20 +102,20 @@ internal static class CheckConfigCommand
         }
     }
 
-    private static IReadOnlyList<ConfigError> Check(string path, HashSet<string> warnings) => FileCheck.KindOf(path) switch
+    private static IReadOnlyList<ConfigError> Check(string path, OwnParsers parsers, HashSet<string> warnings) => FileCheck.KindOf(path) switch
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when Path.GetFileName(path) == NewWarden.FileName =>
             Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Systemd, errors)?.Dispose()),
-        _ when FileCheck.CheckCollectionFile(path) is { } found => found,
+        _ when FileCheck.CheckCollectionFile(path, parsers.Set) is { } found => found,
         "nodes" => DomainDescription.Load(path).Errors,
-        "rules" => Check(path, (file, errors) => CheckRuleSource(file, errors, warnings)),
+        "rules" => Check(path, (file, errors) => CheckRuleSource(file, parsers, errors, warnings)),
         "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => TeamSettings.Load(path).Errors,
-        _ => [.. CheckNode(path, examples: true, warnings), .. CheckParts(path, warnings), .. CheckMembersBeside(path)],
+        _ => [.. CheckNode(path, parsers, warnings), .. CheckParts(path, warnings), .. CheckMembersBeside(path)],
     };
 
     private static IReadOnlyList<ConfigError> CheckMembers(string path) =>
@@ -140,21 +154,21 @@ internal static class CheckConfigCommand
         return errors.Items;
     }
 
-    private static void CheckRuleSource(string path, ConfigErrors errors, HashSet<string> warnings)
+    private static void CheckRuleSource(string path, OwnParsers parsers, ConfigErrors errors, HashSet<string> warnings)
     {
         if (RuleSource.Load(path, errors, warn: note => warnings.Add(note)) is not { } source) return;
-        ExampleTest.Check(source.Rules, path, errors);
+        ExampleTest.Check(source.Rules, path, errors, parsers: parsers);
         warnings.UnionWith(RuleWarnings.Of(source.Rules.Rules.Select(rule => rule.Definition)));
     }
 
     private static IReadOnlyList<ConfigError> CheckRules(
-        string path, bool examples, DomainDescription? domain, HashSet<string>? warnings = null)
+        string path, OwnParsers? examples, DomainDescription? domain, HashSet<string>? warnings = null)
     {
         var errors = new ConfigErrors();
         if (LocalRules.Load(path, errors) is not { } rules) return errors.Items;
         if (domain is not null) RuleFile.CheckLevel(path, rules, domain, errors);
         warnings?.UnionWith(RuleWarnings.Of(rules.Rules.Select(rule => rule.Definition)));
-        if (examples) ExampleTest.Check(rules, path, errors);
+        if (examples is not null) ExampleTest.Check(rules, path, errors, parsers: examples);
         return errors.Items;
     }
 }

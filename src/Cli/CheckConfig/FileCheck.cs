@@ -13,12 +13,15 @@ namespace Massif.Cli;
 /// <summary>The part of <c>massif check-config</c> that the agent's program has too.</summary>
 internal static partial class FileCheck
 {
+    /// <summary>Returns the errors of a file, and adds its warnings.</summary>
+    public delegate IReadOnlyList<ConfigError> Check(string path, HashSet<string> warnings);
+
     /// <summary>Makes the command.</summary>
     /// <param name="kinds">The kinds of files that it accepts, for its help.</param>
-    /// <param name="check">Returns the errors of a file, and adds its warnings.</param>
+    /// <param name="prepare">Returns the check for the files of a command line.</param>
     /// <param name="warningOf">Returns one more warning about a valid file.</param>
     public static Command CreateCommand(
-        string kinds, Func<string, HashSet<string>, IReadOnlyList<ConfigError>> check, Func<string, string?>? warningOf = null)
+        string kinds, Func<ParseResult, string[], CancellationToken, Task<Check>> prepare, Func<string, string?>? warningOf = null)
     {
         var files = new Argument<string[]>("FILE") { Description = $"Files to check: {kinds}.", Arity = ArgumentArity.OneOrMore };
         var command = new Command(
@@ -29,8 +32,9 @@ internal static partial class FileCheck
         {
             files,
         };
-        command.SetAction(parse =>
+        command.SetAction(async (parse, cancel) =>
         {
+            var check = await prepare(parse, parse.GetValue(files)!, cancel);
             var errors = new List<ConfigError>();
             var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
             foreach (var path in parse.GetValue(files)!)
@@ -44,7 +48,7 @@ internal static partial class FileCheck
 
                 errors.AddRange(found.Except(errors)); // Nodes that name the same file report the same mistakes.
                 if (found.Count > 0) continue;
-                parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
+                await parse.InvocationConfiguration.Output.WriteLineAsync($"{path}: OK");
                 if (warningOf?.Invoke(path) is { } warning) warnings.Add(warning);
                 if (KindOf(path) == AgentOptions.SendToKey && AgentOptions.Load(path).Options is { } agent)
                     warnings.UnionWith(WarningsOf(path, agent.Earlier));
@@ -52,18 +56,18 @@ internal static partial class FileCheck
                     warnings.UnionWith(parser.Warnings.Concat(UnreachedMessages.Of(parser)).Select(one => one.Explain()));
             }
 
-            foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);
+            foreach (var warning in warnings) await parse.InvocationConfiguration.Error.WriteLineAsync(warning);
             return Report.Errors(errors, parse) ?? ExitCodes.Ok;
         });
         return command;
     }
 
     /// <summary>Checks the file of an agent, a probe, a parser or a GeoIP database. Returns null for any other file.</summary>
-    public static IReadOnlyList<ConfigError>? CheckCollectionFile(string path) => KindOf(path) switch
+    public static IReadOnlyList<ConfigError>? CheckCollectionFile(string path, ParserSet? parsers = null) => KindOf(path) switch
     {
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "geoip" => CheckGeoIp(path),
-        "probe" => CheckProbe(path),
+        "probe" => CheckProbe(path, parsers ?? ParserSet.Standard),
         "parser" => CheckParser(path),
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
         _ => null,
@@ -82,10 +86,10 @@ internal static partial class FileCheck
         return errors.Items;
     }
 
-    private static IReadOnlyList<ConfigError> CheckProbe(string path)
+    private static IReadOnlyList<ConfigError> CheckProbe(string path, ParserSet parsers)
     {
         var errors = new ConfigErrors();
-        if (ProbeFile.Load(path, errors) is { } probe) ProbeSet.Check(probe, ParserSet.Standard.Translator, errors);
+        if (ProbeFile.Load(path, errors) is { } probe) ProbeSet.Check(probe, parsers.Translator, errors);
         return errors.Items;
     }
 

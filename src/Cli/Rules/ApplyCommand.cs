@@ -10,7 +10,7 @@ internal static class ApplyCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
+        var (domain, yes, own) = (OperatorAccess.DomainOption(), Help.YesOption(), new ParsersOption());
         var file = new Argument<string>("FILE") { Description = "File with the complete rule set. See docs/detect/rules.md." };
         var command = new Command(
             "apply",
@@ -18,19 +18,17 @@ internal static class ApplyCommand
             "confirmation, and signs the rules. All cores switch at the same event, so their alarms stay identical. Unchanged rules " +
             "keep their state. To add rules and keep the others, use \"massif rules add\".")
         {
-            file, yes, domain,
+            file, own, yes, domain,
         };
         command.SetAction(async (parse, cancel) =>
         {
             var (errors, path) = (new ConfigErrors(), parse.GetValue(file)!);
             var source = RuleSource.Load(path, errors, warn: parse.InvocationConfiguration.Error.WriteLine);
-            var dependsOnDomain = source is not null && !ReferenceEquals(source.Admit(path, "", new()), source);
-            if (source is not null && !dependsOnDomain) ExampleTest.Check(source.Rules, path, errors);
             errors.ThrowIfAny();
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var present = await RuleOperations.ReadAsync(session, cancel);
-            if (dependsOnDomain) source = source!.Admit(path, present, errors);
-            if (source is not null && dependsOnDomain) ExampleTest.Check(source.Rules, path, errors);
+            source = source!.Admit(path, present, errors);
+            if (source is not null) ExampleTest.Check(source.Rules, path, errors, parsers: await own.ReadAsync(parse, session, cancel));
             errors.ThrowIfAny();
             var advice = $"The file replaces all rules. To keep the others: massif rules add {path}";
             await RuleOperations.ReplaceAsync(session, present, source!.Text, advice, parse.GetValue(yes), cancel);

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli;
 
@@ -39,6 +38,7 @@ internal static class BacktestCommand
 
     private static readonly Option<string?> Only = new("--rule") { Description = "Same as the RULE argument.", HelpName = "ID" };
     private static readonly LineInput Lines = new();
+    private static readonly ParsersOption Parsers = new();
     private static readonly Option<string> Domain = OperatorAccess.DomainOption();
     private static readonly Option<bool> Json =
         LoadedRules.JsonOption("Print one JSON object per alarm: rule, key, first, last, count, state, and process for a finding.");
@@ -52,7 +52,7 @@ internal static class BacktestCommand
             "per day. For a process, it reports the cases, how many fit the model, and the findings per goal.\n\n" +
             "Exit status:\n0: All input was read.\n1: Some input could not be read.\n2: Invalid arguments, or an error in a file.")
         {
-            Rule, Input, Lines.App, Lines.Zone, From, To, File, Only, Json, Domain, ProcessLogInput.Strict,
+            Rule, Input, Lines.App, Lines.Zone, Parsers, From, To, File, Only, Json, Domain, ProcessLogInput.Strict,
         };
         foreach (var option in ProcessLogInput.Options) command.Add(option);
         command.Validators.Add(result =>
@@ -60,8 +60,8 @@ internal static class BacktestCommand
             var isOfDomain = result.GetResult(From) is not null || result.GetResult(To) is not null;
             if (isOfDomain == result.GetResult(Input) is not null)
                 result.AddError("Specify log files with --input, or a start time with --from to read a domain's stored events.");
-            else if (isOfDomain && (result.GetResult(Lines.App) ?? result.GetResult(Lines.Zone)) is not null)
-                result.AddError("--app and --timezone apply only to the log files of --input.");
+            else if (isOfDomain && (result.GetResult(Lines.App) ?? result.GetResult(Lines.Zone) ?? result.GetResult(Parsers)) is not null)
+                result.AddError("--app, --timezone and --parsers apply only to the log files of --input.");
             else if (isOfDomain && ProcessLogInput.Options.FirstOrDefault(option => result.GetResult(option) is not null) is { } misplaced)
                 result.AddError($"{misplaced.Name} applies only to the files of --input.");
         });
@@ -112,8 +112,8 @@ internal static class BacktestCommand
             {
                 if (ProcessLogInput.Read(parse, parse.GetValue(Input)!, rules, parse.GetValue(Lines.Zone), cancel) is { } log)
                     return ProcessBacktest.Run(log, rules, cancel);
-                var ofLogs = Backtest.Of(
-                    parse.GetValue(Input)!, rules, ParserSet.Standard.Translator, Lines.Of(parse), progress.Tell, cancel);
+                var parsers = await Parsers.ReadAsync(parse, DomainRules.HasDomain(parse), cancel);
+                var ofLogs = Backtest.Of(parse.GetValue(Input)!, rules, parsers, Lines.Of(parse), progress.Tell, cancel);
                 progress.End();
                 return ofLogs;
             }

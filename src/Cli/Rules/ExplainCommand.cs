@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli;
 
@@ -23,7 +22,7 @@ internal static class ExplainCommand
             HelpName = "FILE",
         };
         var json = LoadedRules.JsonOption("Print one JSON object per line.");
-        var lines = new LineInput();
+        var (lines, own) = (new LineInput(), new ParsersOption());
         var command = new Command(
             "explain",
             "Explain why a rule does or does not match log lines. Reads lines from standard input and shows, for each, the fields that " +
@@ -31,7 +30,7 @@ internal static class ExplainCommand
             "Exit status:\n0: All lines were read.\n1: The input is truncated, corrupt or unreadable.\n" +
             "2: Invalid arguments, or an error in a file.")
         {
-            rule, rules, lines.App, lines.Zone, json, domain,
+            rule, rules, lines.App, lines.Zone, own, json, domain,
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -52,11 +51,13 @@ internal static class ExplainCommand
 
             if (only.Rules[0].Search is not null)
                 await parse.InvocationConfiguration.Error.WriteLineAsync(ScheduledNote);
+            var parsers = await own.ReadAsync(parse, directory is not null, cancel);
             using var input = CommandStreams.OpenInput(parse);
             var (draft, isJson) = (new EventDraft(), parse.GetValue(json));
-            var number = 0;
-            LineInput.Read(input, ParserSet.Standard.Translator, lines.Of(parse), draft, () =>
+            var (number, steps) = (0, parsers.CreateSteps());
+            LineInput.Read(input, parsers.Set.Translator, lines.Of(parse), draft, () =>
             {
+                steps(draft);
                 var line = explanation.Of(draft, ++number);
                 if (isJson) Output.PrintJson(parse, line);
                 else Print(parse, line);

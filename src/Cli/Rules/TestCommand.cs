@@ -13,27 +13,29 @@ internal static class TestCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "Rule files. Default: the built-in rules.",
+            Description = "Rule files, or directories with them. Default: the built-in rules.",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var junit = new Option<string?>("--junit") { Description = "Also write the results to this file as JUnit XML.", HelpName = "FILE" };
         var json = LoadedRules.JsonOption("Print one JSON object per example.");
+        var own = new ParsersOption();
         var command = new Command(
             "test",
             "Run the examples in rule files. Each example's lines pass through the parsers and the rule, which must raise exactly the " +
             "expected alarms. Also prints the worst-case cost of the costliest rule.\n\n" +
             "Exit status:\n0: No example failed.\n1: An example failed.\n2: Invalid arguments, or an error in a file.")
         {
-            files, junit, json,
+            files, own, junit, json, OperatorAccess.DomainOption(),
         };
-        command.SetAction(parse =>
+        command.SetAction(async (parse, cancel) =>
         {
             if (LoadedRules.Load(parse.GetValue(files) ?? [], parse) is not { } texts) return ExitCodes.Usage;
             var others = texts.SelectMany(text => LoadedRules.DefinitionsOf(text.Rules)).Concat(LoadedRules.Included);
             if (texts.Any(text => text.Complete(text.Rules, others, parse) is null)) return ExitCodes.Usage;
             foreach (var text in texts) LoadedRules.Warn(text.Rules, parse);
-            var results = texts.SelectMany(text => ExampleTest.Run(text.Rules, others).Select(result => (text.File, Result: result)))
-                .ToList();
+            var parsers = await own.ReadAsync(parse, parse.GetValue(files) is [_, ..] && DomainRules.HasDomain(parse), cancel);
+            var results = texts
+                .SelectMany(text => ExampleTest.Run(text.Rules, others, parsers).Select(result => (text.File, Result: result))).ToList();
             if (parse.GetValue(json)) PrintJson(parse, texts, results);
             else Print(parse, texts, results);
             if (parse.GetValue(junit) is { } path) WriteJUnit(path, results);
@@ -41,7 +43,7 @@ internal static class TestCommand
         });
         return command.WithExamples(
             "massif rules test my-rules.yaml",
-            "massif rules test rules/*.yaml --junit results.xml  # write a report for CI");
+            "massif rules test rules --parsers parsers --junit results.xml  # write a report for CI");
     }
 
     private static void Print(ParseResult parse, IReadOnlyList<LoadedRules> texts, List<(string File, ExampleResult Result)> results)

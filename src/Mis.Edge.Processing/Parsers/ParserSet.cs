@@ -73,12 +73,26 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     /// <summary>Adds one file in the same way.</summary>
     public static ParserSet? LoadFile(string path, ConfigErrors errors) => Load([(path, "")], errors, null);
 
+    /// <summary>Adds the texts of files in the same way.</summary>
+    public static ParserSet? Parse(IEnumerable<(string File, string Text)> files, ConfigErrors errors) => Add(
+        files.Select(one => IsPlugin(one.File)
+            ? PluginFile.Parse(one.File, one.Text, errors)
+            : ParserFile.Parse(one.File, one.Text, errors)),
+        errors);
+
+    private static bool IsPlugin(string path) => path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal);
+
     private static ParserSet? Load(IReadOnlyList<(string Path, string Stamp)> files, ConfigErrors errors, ParserSet? last)
     {
-        var before = errors.Count;
         var known = last?.Files.ToDictionary(one => (one.File, one.Stamp)) ?? [];
-        var all = files.Select(file => known.GetValueOrDefault(file) ?? Load(file.Path, file.Stamp, errors))
-            .OfType<ParserOfFile>().ToList();
+        return Add(files.Select(file => known.GetValueOrDefault(file) ?? Load(file.Path, file.Stamp, errors)), errors);
+    }
+
+    // The files are read while they are enumerated, and add their errors then.
+    private static ParserSet? Add(IEnumerable<ParserOfFile?> files, ConfigErrors errors)
+    {
+        var before = errors.Count;
+        var all = files.OfType<ParserOfFile>().ToList();
         foreach (var same in all.GroupBy(one => one.Parser.Name!.Text).Where(same => same.Count() > 1))
             errors.Add(same.Last().File, 0, "parser", $"'{same.Key}' is already defined in {same.First().File}");
         foreach (var one in all.Where(one => one.IsWithdrawal && Standard.Files.All(its => its.Parser.Name!.Text != one.Parser.Name!.Text)))
@@ -135,9 +149,7 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
 
     private static ParserOfFile? Load(string path, string stamp, ConfigErrors errors)
     {
-        var file = path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal)
-            ? PluginFile.Load(path, errors)
-            : ParserFile.Load(path, errors);
+        var file = IsPlugin(path) ? PluginFile.Load(path, errors) : ParserFile.Load(path, errors);
         return file is null ? null : file with { Stamp = stamp };
     }
 

@@ -23,6 +23,20 @@ public static class CentralCheck
         where step.Has("if")
         select step.Text("if");
 
+    /// <summary>Adds the parsers of several configurations to local ones, and returns the steps that add tags and labels.</summary>
+    /// <remarks>Of parsers with one name, the highest version counts. A configuration with errors is left out.</remarks>
+    public static (ParserSet Parsers, IReadOnlyList<StepOptions> Steps) Combine(
+        ParserSet local, IEnumerable<(string Target, string File, string Text)> configurations, ConfigErrors errors)
+    {
+        var read = configurations.Select(one => Read(one.Target, one.File, one.Text)).ToList();
+        errors.AddRange([.. read.SelectMany(one => one.Errors)]);
+        var documents = read.Select(one => one.Document).OfType<CentralDocument>().ToList();
+        var parsers = documents.SelectMany(one => one.Parsers).GroupBy(one => one.Parser.Name!.Text)
+            .Select(same => same.MaxBy(one => one.Parser.Version)!);
+        var steps = documents.SelectMany(one => one.Steps).Where(step => step.Kind is TagStep.Key or LabelStep.Key);
+        return (local.With([.. parsers]), [.. steps]);
+    }
+
     /// <summary>Describes the event of each line, as if the first file input had read them all at once. Pseudonyms are examples.</summary>
     public static IReadOnlyList<string> Preview(string target, string text, IReadOnlyList<string> lines)
     {

@@ -56,7 +56,7 @@ public sealed class ProcessCommandTests : OperatorCommands
     {
         var rules = RuleFile.Parse("rules", ShippedRules.Files.Single(file => file.Name == "processes.yaml").Text, new())!;
         const string Lines = "Dec  1 10:00:00 h usermod[1]: lock user 'a' password\nDec  1 10:00:00 h groupdel[1]: group 'g' removed";
-        var lines = Admin.LineTest.Run(rules.Rules[0].Definition, rules, Lines, default).Lines;
+        var lines = Admin.LineTest.Run(rules.Rules[0].Definition, rules, Lines, Admin.OwnParsers.None, default).Lines;
         Assert.Equal(["lock", "no activity matches"], lines.Select(line => line.Activity ?? line.Reason));
         Assert.StartsWith("(labels.activity ==", ArchiveBacktest.WhereOf(RuleSource.Load(Payment, new())!.Rules), StringComparison.Ordinal);
     }

@@ -164,7 +164,6 @@ public sealed class RulesCommandTests : IDisposable
         var failure = Assert.Single(XDocument.Load(_directory["results.xml"]).Descendants("failure"));
         Assert.Equal(difference, failure.Attribute("message")!.Value);
         Assert.Equal((2, $"{file}:9: guessing.examples: {difference}\n"), Refused(await InProcess.RunAsync("check-config", file)));
-        Assert.Equal((2, $"{file}:9: guessing.examples: {difference}\n"), Refused(await InProcess.RunAsync("rules", "apply", file)));
 
         File.WriteAllText(file, Guessing);
         Assert.Equal(0, (await InProcess.RunAsync("rules", "test", file)).Code);

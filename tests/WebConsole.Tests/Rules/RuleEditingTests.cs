@@ -41,7 +41,7 @@ public sealed class RuleEditingTests
     [InlineData("[alice]", "[alice]\n...")]
     public void Adding_and_removing_a_rule_leave_the_others_unchanged(string from, string to)
     {
-        var added = RuleReview.Save(Shipped, Draft(from, to), default);
+        var added = RuleReview.Save(Shipped, Draft(from, to), OwnParsers.None, default);
         Assert.Equal(["my-rule"], added.Changed);
         Assert.Equal(RuleTemplate.For(null), added.After!.SourceOf("my-rule"));
         Assert.Equal(Shipped.File, RuleReview.Remove(added.After!, "my-rule").After!.File);
@@ -52,7 +52,7 @@ public sealed class RuleEditingTests
     {
         var large = RuleSnapshot.Read(GeneratedRules.File(800, 1_984))!;
         var text = large.SourceOf("generated-400").Replace("version: 1", "version: 2", StringComparison.Ordinal);
-        var review = RuleReview.Save(large, RuleDraft.Read(text, large.Set, "generated-400"), default);
+        var review = RuleReview.Save(large, RuleDraft.Read(text, large.Set, "generated-400"), OwnParsers.None, default);
         Assert.Equal(["generated-400"], review.Changed);
         Assert.Single(review.Parts.Except(Contracts.RuleFilePart.Split(large.File)));
         Assert.Equal(Contracts.RulePartList.Of(review.Parts), review.Packed);
@@ -61,10 +61,10 @@ public sealed class RuleEditingTests
     [Fact]
     public void Failing_and_oversized_examples_prevent_a_change()
     {
-        var review = RuleReview.Save(Shipped, Draft("threshold: 3", "threshold: 4"), default);
+        var review = RuleReview.Save(Shipped, Draft("threshold: 3", "threshold: 4"), OwnParsers.None, default);
         Assert.StartsWith("The example in line 14 fails", Assert.Single(review.Errors), StringComparison.Ordinal);
         var huge = Draft("- repeat: 3", $"- {{repeat: 5000, line: {new string('x', 10_000)}}}\n          - repeat: 3");
-        Assert.Throws<InvalidDataException>(() => RuleReview.Save(Shipped, huge, default));
+        Assert.Throws<InvalidDataException>(() => RuleReview.Save(Shipped, huge, OwnParsers.None, default));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Events;
-using Massif.Get.Recognition;
 using Massif.Query;
 
 namespace Massif.Admin;
@@ -173,7 +172,7 @@ internal sealed class Backtest
     /// <summary>Runs rules over files.</summary>
     /// <param name="files">The logs. They are read together, in the order of the times in them.</param>
     /// <param name="rules">The rules.</param>
-    /// <param name="translator">The parsers.</param>
+    /// <param name="parsers">The parsers.</param>
     /// <param name="options">What is known about all of the logs.</param>
     /// <param name="progress">Is told now and then how much was read, from 0 to 1 if that is known, and the events and alarms.</param>
     /// <param name="cancel">Ends it early.</param>
@@ -182,15 +181,16 @@ internal sealed class Backtest
     public static BacktestResult Of(
         IReadOnlyList<string> files,
         RuleSet rules,
-        EventTranslator translator,
+        OwnParsers parsers,
         LogOptions options,
         Action<double?, long, int> progress,
         CancellationToken cancel)
     {
-        var test = new Backtest(rules, probes: true);
-        using var logs = new LogMerge(files, translator, options);
+        var (test, steps) = (new Backtest(rules, probes: true), parsers.CreateSteps());
+        using var logs = new LogMerge(files, parsers.Set.Translator, options);
         while (logs.Read() is { } draft)
         {
+            steps(draft);
             test.Take(draft);
             if (test.Events % EventsPerReport != 0) continue;
             cancel.ThrowIfCancellationRequested();

@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
-using Massif.Get.Definitions;
 using Massif.Get.Parsers;
 using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Parsers;
@@ -49,21 +48,24 @@ internal static class ExampleTest
     /// <summary>Runs all examples of all rules.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="others">Rules outside of the set, whose alarms it may count.</param>
-    public static IEnumerable<ExampleResult> Run(RuleSet rules, IEnumerable<RuleDefinition>? others = null) =>
+    /// <param name="parsers">The team's parsers; null for the built-in ones alone.</param>
+    public static IEnumerable<ExampleResult> Run(RuleSet rules, IEnumerable<RuleDefinition>? others = null, OwnParsers? parsers = null) =>
         from rule in rules.Rules
         from example in rule.Definition.Examples
         select rule.Definition.CountsAllRules()
             ? RunOnAlarms(rule.Definition, example, rules.Dialect)
-            : Run(rule.Definition, rules.WithCounted([rule.Definition], others), example, rules.Dialect);
+            : Run(rule.Definition, rules.WithCounted([rule.Definition], others), example, rules.Dialect, parsers ?? OwnParsers.None);
 
     /// <summary>Adds a mistake for each example that fails.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="file">Their file.</param>
     /// <param name="errors">Gets the mistakes.</param>
     /// <param name="others">Rules outside of the set, whose alarms it may count.</param>
-    public static void Check(RuleSet rules, string file, ConfigErrors errors, IEnumerable<RuleDefinition>? others = null)
+    /// <param name="parsers">The team's parsers; null for the built-in ones alone.</param>
+    public static void Check(
+        RuleSet rules, string file, ConfigErrors errors, IEnumerable<RuleDefinition>? others = null, OwnParsers? parsers = null)
     {
-        foreach (var result in Run(rules, others))
+        foreach (var result in Run(rules, others, parsers))
             if (result.Difference is { } difference) errors.Add(file, result.Example.Line, $"{result.Rule}.examples", difference);
     }
 
@@ -72,8 +74,8 @@ internal static class ExampleTest
     {
         var draft = _draft ??= new();
         var batch = _batch ??= new();
-        Translate(line, 0, parents: null, draft);
-        FieldsOf(line, out _)?.Apply(draft);
+        Translate(line, 0, ParserSet.Standard, parents: null, draft);
+        ExampleFields.Of(line, out _)?.Apply(draft);
         batch.Reset();
         _ = batch.TryAdd(draft);
         return batch.Build();
@@ -81,10 +83,11 @@ internal static class ExampleTest
 
     private static ExampleResult RunOnAlarms(RuleDefinition rule, RuleExample example, Dialect dialect) =>
         ExampleAlarms.For(rule, example) is var (chain, withEvents)
-            ? Run(rule, chain, withEvents, dialect)
+            ? Run(rule, chain, withEvents, dialect, OwnParsers.None)
             : new(rule.Id, example, [], ExampleAlarms.Expected);
 
-    private static ExampleResult Run(RuleDefinition rule, IReadOnlyList<RuleDefinition> chain, RuleExample example, Dialect dialect)
+    private static ExampleResult Run(
+        RuleDefinition rule, IReadOnlyList<RuleDefinition> chain, RuleExample example, Dialect dialect, OwnParsers parsers)
     {
         if (!RuleSet.TryCreate(chain, out var rules, out var errors, dialect: dialect)) return new(rule.Id, example, [], errors[0].Message);
         var alarms = new List<Alarm>();
@@ -97,17 +100,19 @@ internal static class ExampleTest
         });
         run.Schedules.IsPeriodic = false;
         var draft = new EventDraft();
-        var parents = new ParentPrograms();
+        var (parents, steps) = (new ParentPrograms(), parsers.CreateSteps());
         foreach (var line in Joined(example.Lines))
         {
-            if (FieldsOf(line, out var error) is not { } fields) return new(rule.Id, example, [], error);
+            if (ExampleFields.Of(line, out var error) is not { } fields) return new(rule.Id, example, [], error);
             var start = run.Now > 0 ? run.Now : Received;
             for (var n = 0; n < line.Repeat; n++)
             {
-                Translate(line, n, parents, draft);
+                Translate(line, n, parsers.Set, parents, draft);
                 fields.Apply(draft);
-                draft.TimeObserved = (draft.Time ?? start) + (n * line.EverySeconds * Second);
-                if (draft.Time is not null) draft.Time = draft.TimeObserved;
+                var (later, hasArrival) = (n * line.EverySeconds * Second, draft.TimeObserved != Received);
+                draft.TimeObserved = (hasArrival ? draft.TimeObserved : draft.Time ?? start) + later;
+                draft.Time += later;
+                steps(draft);
                 run.Take(draft);
             }
         }
@@ -149,7 +154,7 @@ internal static class ExampleTest
         ? $"{KeyOf(alarm)}: {(finding.IsWithdrawn ? "withdrawn" : finding.Word)} {finding.Goal}".TrimEnd()
         : alarm.Revision == 1 ? KeyOf(alarm) : null;
 
-    private static void Translate(ExampleLine line, int repetition, ParentPrograms? parents, EventDraft draft)
+    private static void Translate(ExampleLine line, int repetition, ParserSet parsers, ParentPrograms? parents, EventDraft draft)
     {
         var text = line.Repeat == 1
             ? line.Text
@@ -160,13 +165,6 @@ internal static class ExampleTest
             ReceivedWallNanoseconds = Received,
             Parents = parents,
         };
-        ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
-    }
-
-    private static FieldValues? FieldsOf(ExampleLine line, out string? error)
-    {
-        var fields = new FieldValues { HasAnyTags = true };
-        error = line.Fields.Select(field => fields.Add(field.Key, field.Value)).FirstOrDefault(wrong => wrong is not null);
-        return error is null ? fields : null;
+        parsers.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
     }
 }

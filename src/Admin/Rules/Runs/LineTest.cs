@@ -12,20 +12,21 @@ internal sealed record LineTest(IReadOnlyList<ExplainedLine> Lines, IReadOnlyLis
     /// <summary>The maximum number of lines.</summary>
     public const int LinesMax = 1_000;
 
-    /// <summary>Runs the lines through the built-in parsers and probes, and through a chain of rules that includes the rule.</summary>
+    /// <summary>Runs the lines through the parsers and the built-in probes, and through a chain of rules that includes the rule.</summary>
     /// <exception cref="InvalidDataException">There are no lines, or too many.</exception>
-    public static LineTest Run(RuleDefinition rule, RuleSet chain, string text, CancellationToken cancel)
+    public static LineTest Run(RuleDefinition rule, RuleSet chain, string text, OwnParsers parsers, CancellationToken cancel)
     {
         var (test, lines) = (new Backtest(chain, probes: true), new List<ExplainedLine>());
-        var explanation = new RuleExplanation(rule, chain);
-        using var log = Open(text);
-        var time = FirstTime(text); // A heading without a time must not move the clock to the present.
+        var (explanation, steps) = (new RuleExplanation(rule, chain), parsers.CreateSteps());
+        using var log = Open(text, parsers.Set);
+        var time = FirstTime(text, parsers.Set); // A heading without a time must not move the clock to the present.
         while (log.Read())
         {
             cancel.ThrowIfCancellationRequested();
             if (lines.Count == LinesMax) throw new InvalidDataException($"Paste at most {LinesMax} lines.");
             time = LogMerge.TimeOf(log.Draft) ?? time;
             log.Draft.TimeObserved = time ?? log.Draft.TimeObserved;
+            steps(log.Draft);
             lines.Add(explanation.Of(log.Draft, lines.Count + 1));
             test.Take(log.Draft);
         }
@@ -34,11 +35,12 @@ internal sealed record LineTest(IReadOnlyList<ExplainedLine> Lines, IReadOnlyLis
         return new(explanation.ReadsEvents ? lines : [], [.. test.End().Alarms.Where(alarm => alarm.Rule.Id == rule.Id)]);
     }
 
-    private static LogReader Open(string text) => new(new MemoryStream(Encoding.UTF8.GetBytes(text)), ParserSet.Standard.Translator, new());
+    private static LogReader Open(string text, ParserSet parsers) =>
+        new(new MemoryStream(Encoding.UTF8.GetBytes(text)), parsers.Translator, new());
 
-    private static long? FirstTime(string text)
+    private static long? FirstTime(string text, ParserSet parsers)
     {
-        using var log = Open(text);
+        using var log = Open(text, parsers);
         for (var line = 0; line < LinesMax && log.Read(); line++)
             if (LogMerge.TimeOf(log.Draft) is { } time) return time;
         return null;

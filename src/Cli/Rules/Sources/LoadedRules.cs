@@ -33,13 +33,31 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     /// <summary>Makes the option <c>--json</c>.</summary>
     public static Option<bool> JsonOption(string description) => new("--json") { Description = description };
 
+    /// <summary>Replaces each directory by the YAML files in and below it, except hidden ones.</summary>
+    public static List<string> FilesIn(IEnumerable<string> paths, ConfigErrors errors)
+    {
+        var (files, options) = (new List<string>(), new EnumerationOptions { RecurseSubdirectories = true, IgnoreInaccessible = false });
+        foreach (var path in paths)
+        {
+            var before = files.Count;
+            files.AddRange(Directory.Exists(path)
+                ? Directory.EnumerateFiles(path, "*", options).Where(file => Path.GetExtension(file) is ".yaml" or ".yml")
+                    .Order(StringComparer.Ordinal)
+                : [path]);
+            if (files.Count == before) errors.Add(path, 0, "", "has no rule files (*.yaml or *.yml)");
+        }
+
+        return files;
+    }
+
     /// <summary>Reads files, or the included rules if there are none. Null if there is a mistake, which is printed.</summary>
     /// <remarks>The rules of a file may count the alarms of rules outside of it; <see cref="Complete"/> checks that.</remarks>
     public static IReadOnlyList<LoadedRules>? Load(IReadOnlyList<string> files, ParseResult parse)
     {
         var errors = new ConfigErrors();
         var texts = files.Count > 0
-            ? files.Select(file => (file, RuleSource.Load(file, errors, isPartial: true)?.Admit(file, "", errors)?.Rules)).ToList()
+            ? FilesIn(files, errors)
+                .Select(file => (file, RuleSource.Load(file, errors, isPartial: true)?.Admit(file, "", errors)?.Rules)).ToList()
             : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.ParsePartial(file.Name, file.Text, errors)))
                 .ToList();
         return Report.Errors(errors.Items, parse) is null ? [.. texts.Select(text => new LoadedRules(text.Item1, text.Item2!))] : null;

@@ -29,9 +29,9 @@ public sealed record RuleReview(RuleSnapshot Before, RuleSnapshot? After, IReadO
             : new(before, null, errors);
 
     /// <summary>Adds or replaces one rule, whose examples must pass.</summary>
-    internal static RuleReview Save(RuleSnapshot before, RuleDraft draft, CancellationToken cancel)
+    internal static RuleReview Save(RuleSnapshot before, RuleDraft draft, OwnParsers parsers, CancellationToken cancel)
     {
-        var failed = TestRuns.Examples(draft.Rule!, before, cancel).Where(result => result.Difference is not null)
+        var failed = TestRuns.Examples(draft.Rule!, before, parsers, cancel).Where(result => result.Difference is not null)
             .Select(result => $"The example in line {result.Example.Line} fails: {result.Difference}.").ToList();
         return failed.Count > 0
             ? new(before, null, failed)

@@ -14,13 +14,13 @@ internal sealed class TestRuns(TimeProvider time)
 
     /// <summary>Runs the examples of a rule.</summary>
     /// <exception cref="InvalidDataException">They are too large.</exception>
-    public static List<ExampleResult> Examples(RuleDefinition rule, RuleSnapshot active, CancellationToken cancel)
+    public static List<ExampleResult> Examples(RuleDefinition rule, RuleSnapshot active, OwnParsers parsers, CancellationToken cancel)
     {
         var lines = rule.Examples.SelectMany(example => example.Lines).ToList();
         var characters = lines.Sum(line => (long)line.Repeat * (line.Text.Length + line.Fields.Values.Sum(value => value.Length)));
         if (lines.Sum(line => line.Repeat) > ExampleLinesMax || characters > ExampleCharactersMax)
             throw new InvalidDataException("The examples expand to more than 100,000 lines or 32 MiB. Use: massif rules test FILE");
-        var results = ExampleTest.Run(ChainOf(rule, active)).TakeWhile(_ => !cancel.IsCancellationRequested).ToList();
+        var results = ExampleTest.Run(ChainOf(rule, active), parsers: parsers).TakeWhile(_ => !cancel.IsCancellationRequested).ToList();
         cancel.ThrowIfCancellationRequested();
         return results;
     }
