@@ -175,6 +175,16 @@ public sealed class Alarm
     public static Alarm OncePer(BuiltInRule rule, string host, long time, EventId cause, SourceStream stream, long period) =>
         Of(rule, host, time, stream, [cause], FormattableString.Invariant($"{rule.Id} {time / period} {stream.Edge} {host}"));
 
+    /// <summary>Returns the alarm of a case that an analyst opens. Only those who may read all its channels see it.</summary>
+    public static Alarm OfCase(AlarmId id, string title, AlarmSeverity severity, long time, IEnumerable<string> channels) =>
+        new(Of(BuiltInRule.Manual, host: "", time))
+        {
+            Id = id,
+            Title = title,
+            Severity = severity,
+            Channels = [.. channels.Append(EventChannel.DefaultName).Distinct().Order(StringComparer.Ordinal)],
+        };
+
     /// <summary>Returns the last of several revisions of an alarm, with the events of all.</summary>
     /// <param name="revisions">The revisions, oldest first; at least one.</param>
     /// <param name="eventsMax">Most events that it lists.</param>
@@ -210,6 +220,7 @@ public sealed class Alarm
     /// <param name="keepsAddresses">Whether the IP addresses in the key stay, because each of its events has them.</param>
     public Alarm Without(Func<EventId, bool> isErased, bool keepsAddresses) => new(this, BlankKey(keepsAddresses))
     {
+        Title = RuleId == BuiltInRule.Manual.Id && Edges.IsEmpty ? BuiltInRule.Manual.Title : Title, // Its own is an analyst's text.
         Events = [.. Events.Where(id => !isErased(id))],
         Target = null,
         Related = [],

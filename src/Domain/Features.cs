@@ -335,6 +335,12 @@ public enum Feature
     /// <summary>Edges send their small batches together, which rules that count by arrival could not put in order.</summary>
     PacedRounds,
 
+    /// <summary>An analyst can open a case without an alarm, and attach the rows of a search with stages.</summary>
+    ManualCases,
+
+    /// <summary><c>listed_in</c> can name a table, and an example of a rule can give its keys.</summary>
+    ListedTables,
+
     /// <summary>A decision can carry signed notes, such as the commit that it comes from, and tuning can end at a fixed time.</summary>
     DecisionNotes,
 }

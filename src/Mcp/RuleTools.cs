@@ -36,7 +36,7 @@ internal static class RuleTools
     private static async Task<ToolAnswer> ShowAsync(Caller caller, ToolCall call, CancellationToken cancel)
     {
         var (answer, id) = (new ToolAnswer(), call["id"]!.Trim());
-        if (BuiltInRule.All.FirstOrDefault(own => own.Id == id) is { } builtIn)
+        if (BuiltInRule.Find(id) is { } builtIn)
         {
             answer.Say("The cores raise this alarm themselves, so it has no YAML.");
             answer.Add("rule", new { builtIn.Id, builtIn.Description });

@@ -37,6 +37,7 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
 
     /// <summary>Returns whether an alarm has a name in its key, its target or its related values.</summary>
     public static bool HasName(AlarmInfo alarm, ErasedNames names) => names.OccursIn(alarm.Target?.Value)
+        || (alarm.Rule == Cep.BuiltInRule.Manual.Id && names.OccursIn(alarm.Title))
         || alarm.Key.Any(part => names.OccursIn(part.Value)) || alarm.Related.Any(field => names.OccursIn(field.Value));
 
     /// <summary>Returns whether the events of an alarm overlap a period, in nanoseconds since 1970 UTC.</summary>
@@ -75,7 +76,8 @@ internal sealed record AlarmSurvey(OperationContext Context, IReadOnlyList<Alarm
         foreach (var (file, attachment) in open.SelectMany(file => file.Attachments(), (file, one) => (file, one)))
         {
             if (ids.Count == 0 || found.Contains(file.Incident)) continue;
-            if (attachment.Event is { } id ? ids.Contains(id) : await FindsAsync(attachment)) found.Add(file.Incident);
+            var isFilter = attachment is { Event: null, Result: null };
+            if (isFilter ? await FindsAsync(attachment) : attachment.ListedEvents().Any(ids.Contains)) found.Add(file.Incident);
         }
 
         return found;

@@ -38,6 +38,9 @@ internal sealed class RemainingPlaces(OperationContext context, ErasurePlan plan
 
     private void AddEntries(string what, IEnumerable<LedgerRecord> records) => _places.AddRange(LedgerRecordSearch.Describe(what, records));
 
+    private static IEnumerable<string> TextsOf(Contracts.CaseAlarm copy) =>
+        copy.Rule == Cep.BuiltInRule.Manual.Id ? [copy.Title] : copy.Key.Values;
+
     private async Task AddAlarmsAsync(AlarmSurvey survey, CancellationToken cancel)
     {
         // Other alarms have a value from events that stay.
@@ -52,7 +55,7 @@ internal sealed class RemainingPlaces(OperationContext context, ErasurePlan plan
         var stored = survey.Alarms.Select(alarm => alarm.Id).ToHashSet();
         foreach (var file in survey.Cases)
         {
-            if (file.Alarms.Any(copy => !stored.Contains(copy.Id) && copy.Key.Values.Any(gone.OccursIn)))
+            if (file.Alarms.Any(copy => !stored.Contains(copy.Id) && TextsOf(copy).Any(gone.OccursIn)))
                 _places.Add($"an evicted alarm of the incident {file.Incident}");
         }
 

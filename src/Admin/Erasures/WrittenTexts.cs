@@ -75,7 +75,7 @@ internal sealed class WrittenTexts
         {
             var (index, isOpen) = (entry.Ledger ?? 0, _entriesInWork.Contains(entry.Ledger));
             if (_names.OccursIn(entry.Text)) AddNote(new(ErasedText.CaseNote, index), entry.Time, "a note", incident, isOpen);
-            if (entry.Attachments?.Any(one => _names.OccursIn(one.Query)) == true)
+            if (entry.Attachments?.Any(one => _names.OccursIn(one.Query) || one.Result?.Texts().Any(_names.OccursIn) == true) == true)
                 AddNote(new(ErasedText.Searches, index), entry.Time, "an attached search", incident, isOpen);
             // Such as the name of an assignee.
             if (isOpen && entry.Action.Args.Values.Any(_names.OccursIn)) _secondsInWork.Add(entry.Time.ToUnixTimeSeconds());

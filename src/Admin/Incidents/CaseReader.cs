@@ -12,8 +12,7 @@ namespace Massif.Admin;
 /// <summary>Reads cases and what they refer to.</summary>
 internal sealed class CaseReader(VotingClient cores)
 {
-    public static readonly QueryAdvice Advice =
-        new("Only events can be attached.", IsStored: true);
+    public static readonly QueryAdvice Advice = new(Statistics: null, IsStored: true);
 
     private const int MaxMessages = 50;
 
@@ -22,6 +21,25 @@ internal sealed class CaseReader(VotingClient cores)
 
     /// <summary>Returns the clock of an attached search.</summary>
     public static SearchClock ClockOf(CaseAttachment search) => search.ByEventTime == true ? SearchClock.Event : SearchClock.Arrival;
+
+    /// <summary>Returns when an event arrived, in nanoseconds since 1970 UTC.</summary>
+    public static long ArrivalOf(JsonElement one) =>
+        Rfc3339.TryParse(one.GetProperty("event.created").GetString()!, out var time) ? time : 0;
+
+    /// <summary>Returns the request for the events of an attached search.</summary>
+    public static SearchRequest RequestFor(CaseAttachment search, UserQuery query) => query.Error is { } error
+        ? throw Failure.Invalid($"The query is invalid: {error}")
+        : new() { Where = query.Condition, Clock = ClockOf(search), Since = search.Since, Until = search.Until, Limit = 2_000 };
+
+    /// <summary>Returns one page of a search, and fails unless it is complete.</summary>
+    public async Task<SearchAnswer> AskAsync(SearchRequest request, CancellationToken cancel)
+    {
+        var answer = await cores.SearchAsync(request, cancel);
+        if (answer.Json is null) throw Failure.NotDone($"The search failed: {answer.Error}");
+        return (await cores.KeptSinceAsync(answer, cancel)).Any(limit => limit.IsIncomplete && limit.Concerns(request.Since))
+            ? throw Failure.NotDone("The search is incomplete, because too few cores have a part of its range.")
+            : answer;
+    }
 
     /// <summary>Returns the incident that has, or once had, an ID with a prefix, or an alarm with one.</summary>
     public async Task<Incident> FindAsync(IReadOnlyList<Incident> incidents, string prefix, CancellationToken cancel)
@@ -82,7 +100,8 @@ internal sealed class CaseReader(VotingClient cores)
         foreach (var item in file.Attachments())
         {
             var isShown = item.Event is not null && attachments.Count < MaxMessages;
-            attachments.Add((item, isShown ? await ReadMessageAsync(item.Event!, cancel) ?? "(not available)" : null));
+            var rows = item.Result is { Rows: [_, ..] } result ? string.Join('\n', result.Lines()) : null;
+            attachments.Add((item, isShown ? await ReadMessageAsync(item.Event!, cancel) ?? "(not available)" : rows));
         }
 
         var whole = IncidentCase.Of(info, file, work);
@@ -108,8 +127,6 @@ internal sealed class CaseReader(VotingClient cores)
     {
         if (item.Event is not { } id) return await SearchAsync(item, ArrivalOf, cancel);
         return await ReadEventAsync(id, cancel) is { } found ? [ArrivalOf(found)] : [];
-
-        static long ArrivalOf(JsonElement one) => Rfc3339.TryParse(one.GetProperty("event.created").GetString()!, out var time) ? time : 0;
     }
 
     /// <summary>Returns the IDs of the attached events, and of those that the attached searches find.</summary>
@@ -120,7 +137,7 @@ internal sealed class CaseReader(VotingClient cores)
         {
             try
             {
-                var found = item.Event is { } id ? [id] : await SearchAsync(item, cancel);
+                var found = item is { Event: null, Result: null } ? await SearchAsync(item, cancel) : [.. item.ListedEvents()];
                 if (found.Count < item.Count) warn(Invariant($"The attached {item} finds only {found.Count:N0} of its events."));
                 ids.AddRange(found);
             }
@@ -146,23 +163,11 @@ internal sealed class CaseReader(VotingClient cores)
 
     private async Task<List<T>> SearchAsync<T>(CaseAttachment search, Func<JsonElement, T> read, CancellationToken cancel)
     {
-        var (query, found) = (UserQuery.ParseAttached(search.Query), new List<T>());
-        if (query.Error is { } error) throw Failure.Invalid($"The query is invalid: {error}");
-        var request = new SearchRequest
-        {
-            Where = query.Condition,
-            Clock = ClockOf(search),
-            Since = search.Since,
-            Until = search.Until,
-            Limit = 2_000,
-        };
+        var (request, found) = (RequestFor(search, UserQuery.ParseAttached(search.Query)), new List<T>());
         do
         {
-            var answer = await cores.SearchAsync(request, cancel);
-            var page = answer.Json ?? throw Failure.NotDone($"The search failed: {answer.Error}");
-            if ((await cores.KeptSinceAsync(answer, cancel)).Any(limit => limit.IsIncomplete && limit.Concerns(search.Since)))
-                throw Failure.NotDone("The search is incomplete, because too few cores have a part of its range.");
-            found.AddRange(page.GetProperty("events").EnumerateArray().Select(read));
+            var answer = await AskAsync(request, cancel);
+            found.AddRange(answer.Json!.Value.GetProperty("events").EnumerateArray().Select(read));
             if (found.Count > KeepRequest.MaxEvents) throw Failure.NotDone("More than 10,000 events match. Narrow the search.");
             request = request with { From = answer.Read()?.Next, Scope = answer.Scope };
         }

@@ -86,12 +86,21 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "This core is running out of disk space or inodes. Nothing is deleted to make room: once the disks are full, the edges spool, and "
         + "then their senders wait. Run massif status, then enlarge the disk or shorten the retention.");
 
+    /// <summary>Gets the rule for a case that an analyst has opened, from feature level 5 on. Its alarms have no key.</summary>
+    public static BuiltInRule Manual { get; } = new(
+        "massif-manual",
+        "A case that an analyst has opened",
+        "No rule has raised this alarm. The notes and attachments of its incident say what was found.");
+
     /// <summary>Gets those that feature levels 2 and 3 know. Their receipts depend on this list.</summary>
     public static IReadOnlyList<BuiltInRule> WithoutFuel { get; } =
         [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
 
-    /// <summary>Gets all of them.</summary>
+    /// <summary>Gets those that are about Massif itself: all but <see cref="Manual"/>.</summary>
     public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost, SearchFailed, WardenBypassed, DiskLow];
+
+    /// <summary>Returns the rule with an ID; null if it is not built in.</summary>
+    public static BuiltInRule? Find(string id) => All.Append(Manual).FirstOrDefault(rule => rule.Id == id);
 
     /// <summary>Returns whether a rule raises one alarm for each outage of a node or an agent.</summary>
     public static bool IsOutage(string rule) => rule == NodeDown.Id || rule == AgentDown.Id;

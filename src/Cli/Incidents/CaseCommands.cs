@@ -1,16 +1,58 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.WebConsole.Reports;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif incident attach</c>, <c>detach</c>, <c>merge</c>, <c>split</c> and <c>report</c>.</summary>
+/// <summary><c>massif incident create</c>, <c>attach</c>, <c>detach</c>, <c>merge</c>, <c>split</c> and <c>report</c>.</summary>
 internal static class CaseCommands
 {
     private delegate Task Edit(ParseResult parse, DomainSession session, KnownIncidents known, IncidentEdit edit, CancellationToken cancel);
 
-    public static IEnumerable<Command> Create() => [Attach(), Detach(), Merge(), Split(), Export()];
+    public static IEnumerable<Command> Create() => [Open(), Attach(), Detach(), Merge(), Split(), Export()];
+
+    private static Command Open()
+    {
+        var title = new Option<string>("--title") { Description = "What the case is about.", HelpName = "TEXT", Required = true };
+        var severity = new Option<string>("--severity") { Description = "Default: medium.", DefaultValueFactory = _ => "medium" };
+        severity.AcceptOnlyFromAmong("low", "medium", "high", "critical");
+        var since = PastTime.Option("--since", "Start of the search: 12h, or a timestamp. Default: 24h.");
+        var until = PastTime.Option("--until", "End of the search. Default: now.");
+        var (text, json) = (AlarmWorkCommands.TextOption(), new Option<bool>("--json") { Description = "Print the ID as a JSON object." });
+        var command = new Command(
+            IncidentEdit.Create,
+            "Open a case that no rule has raised, such as for the result of a hunt, and print its ID. Of a search with stages, the " +
+            "case stores the first 100 rows and the events behind them.") { title, severity };
+        var (events, search) = AddItems(command, isRequired: false);
+        foreach (var option in new Option[] { since, until, text, json, Help.YesOption() }) command.Add(option);
+        return command.Bind(async (parse, session, cancel) =>
+        {
+            var start = TimeProvider.System.GetUtcNow().AddDays(-1);
+            var wanted = new NewCase(parse.GetValue(title)!, Enum.Parse<AlarmSeverity>(parse.GetValue(severity)!, ignoreCase: true))
+            {
+                Attachments = ItemsOf(parse, events, search, (parse.GetValue(since), parse.GetValue(until)), start),
+                Text = parse.GetValue(text),
+            };
+            var id = await CaseOperations.CreateAsync(session, wanted, cancel);
+            if (parse.GetValue(json)) Output.PrintJson(parse, new { id });
+            else session.Show($"Opened the incident {id}");
+        }).WithExamples(
+            "massif incident create --title \"Laptop reported stolen\" --severity high",
+            "massif incident create --title Beaconing --search 'dest_port=4444 | stats count by src_ip' --since 7d");
+    }
+
+    private static List<CaseAttachment> ItemsOf(
+        ParseResult parse, Option<string[]> events, Option<string?> search, (DateTimeOffset? Since, DateTimeOffset? Until) range,
+        DateTimeOffset defaultSince)
+    {
+        var (items, query) = (parse.GetValue(events)!.Select(id => new CaseAttachment(id.Trim())).ToList(), parse.GetValue(search));
+        if (query is not null) items.Add(CaseOperations.Search(query, range.Since ?? defaultSince, range.Until));
+        else if (range != default) throw Failure.Invalid("A time range requires --search.");
+        QueryArgument.Of(query, CaseReader.Advice, parse);
+        return items;
+    }
 
     private static Command Attach()
     {
@@ -22,12 +64,8 @@ internal static class CaseCommands
         command.Add(until);
         return Bind(command, async (parse, session, known, edit, cancel) =>
         {
-            var items = parse.GetValue(events)!.Select(id => new CaseAttachment(id.Trim())).ToList();
             var first = DateTimeOffset.UnixEpoch.AddTicks((await known.FindAsync(edit.Incident, cancel)).Incident.First / 100);
-            var (query, start) = (parse.GetValue(search), parse.GetValue(since) ?? first.AddHours(-1));
-            if (query is not null) items.Add(CaseOperations.Search(query, start, parse.GetValue(until)));
-            else if ((parse.GetValue(since) ?? parse.GetValue(until)) is not null) throw Failure.Invalid("A time range requires --search.");
-            QueryArgument.Of(query, CaseReader.Advice, parse);
+            var items = ItemsOf(parse, events, search, (parse.GetValue(since), parse.GetValue(until)), first.AddHours(-1));
             session.Print(await CaseOperations.ApplyAsync(session, edit with { Attachments = items }, cancel));
         }).WithExamples(
             "massif incident attach 1db601c0 --event edge1/1/42/0", "massif incident attach 1db601c0 --search host.name:web-1 --since 2h");
@@ -108,15 +146,16 @@ internal static class CaseCommands
         }).WithExamples("massif incident report 1db601c0 --out report.html");
     }
 
-    private static (Option<string[]> Events, Option<string?> Search) AddItems(Command command)
+    private static (Option<string[]> Events, Option<string?> Search) AddItems(Command command, bool isRequired = true)
     {
-        var search = new Option<string?>("--search") { Description = "The query of a search.", HelpName = "QUERY" };
+        var search = new Option<string?>("--search") { Description = "The query of a search, which can have stages.", HelpName = "QUERY" };
         var events = new Option<string[]>("--event") { Description = "The event.id of events.", AllowMultipleArgumentsPerToken = true };
         command.Add(events);
         command.Add(search);
         command.Validators.Add(result =>
         {
-            if ((result.GetResult(events) ?? result.GetResult(search)) is null) result.AddError("Specify --event, --search, or both.");
+            if (isRequired && (result.GetResult(events) ?? result.GetResult(search)) is null)
+                result.AddError("Specify --event, --search, or both.");
         });
         return (events, search);
     }

@@ -61,8 +61,8 @@ public sealed class RuleFacts
     {
         foreach (var (text, facts) in _parts)
             if (text.Contains(id, StringComparison.Ordinal) && facts.Value.TryGetValue(id, out var fact)) return fact;
-        return BuiltInRule.All.FirstOrDefault(rule => rule.Id == id) is { } own
-            ? new(own.Description, [BuiltInRule.Technique])
+        return BuiltInRule.Find(id) is { } own
+            ? new(own.Description, own == BuiltInRule.Manual ? [] : [BuiltInRule.Technique])
             : RuleFact.None;
     }
 }

@@ -44,7 +44,7 @@ public sealed record CaseFile(
     public IReadOnlyList<CaseAttachment> Attachments() =>
     [
         .. Entries.SelectMany(entry => entry.Attachments ?? [], (entry, item) => (entry.Action.Code, Item: item))
-            .GroupBy(one => one.Item).Where(same => same.Last().Code == "case.attach").Select(same => same.Last().Item),
+            .GroupBy(one => one.Item).Where(same => same.Last().Code != "case.detach").Select(same => same.Last().Item),
     ];
 }
 
@@ -97,7 +97,13 @@ public sealed record CaseAttachment(
     /// <summary>Gets whether the range selects by when events happened, and not by arrival. Absent before feature level 5.</summary>
     public bool? ByEventTime { get; init; }
 
-    /// <summary>Returns whether both name the same event or search. The times of arrival only describe it.</summary>
+    /// <summary>Gets the result of a search with stages, whose <see cref="Count"/> is the number of its listed events.</summary>
+    public CaseResult? Result { get; init; }
+
+    /// <summary>Returns the IDs of the events that it names itself.</summary>
+    public IEnumerable<string> ListedEvents() => Event is null ? Result?.Events ?? [] : [Event];
+
+    /// <summary>Returns whether both name the same event or search. Its times of arrival and its result only describe it.</summary>
     public bool Equals(CaseAttachment? other) =>
         other is not null && (Event, Query, Since, Until, Count) == (other.Event, other.Query, other.Since, other.Until, other.Count)
         && ByEventTime == other.ByEventTime;
@@ -108,5 +114,8 @@ public sealed record CaseAttachment(
     /// <summary>Describes it in one line.</summary>
     public override string ToString() => Event is not null
         ? $"event {Event}"
-        : FormattableString.Invariant($"search {Query} from {Since:u} to {Until:u} (events: {Count:N0})");
+        : FormattableString.Invariant($"search {Query} from {Since:u} to {Until:u} ({DescribeRows()}events: {Count:N0})");
+
+    private string DescribeRows() =>
+        Result is null ? "" : FormattableString.Invariant($"{(Result.More ? "first rows" : "rows")}: {Result.Rows.Count}; ");
 }

@@ -68,6 +68,12 @@ public sealed class StagePlan
     /// <summary>Returns the full name of the field that a column shows or aggregates: empty for a count of events, or else null.</summary>
     public string? SourceOf(string column) => Scope.SourceOf(column);
 
+    /// <summary>Returns the full name of the field whose own values a column shows; null for an aggregate or a computed value.</summary>
+    public string? FieldShownBy(string column) =>
+        Scope.Columns.Find(one => one.Name == column) is { Slot: var slot } && !Scope.Aggregated.ContainsKey(slot)
+            ? Scope.FieldOf(slot)
+            : null;
+
     /// <summary>Reads stages, with or without the first <c>|</c>.</summary>
     /// <param name="text">The stages, or a whole query.</param>
     /// <param name="context">What they read besides events.</param>

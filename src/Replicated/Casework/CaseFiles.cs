@@ -25,7 +25,8 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenan
         .With<CaseFile>("incident alarms entries owner closed omitted")
         .With<CaseAlarm>("id rule title severity key first last count")
         .With<CaseEntry>("time by action text alarm alarms ledger attachments")
-        .With<CaseAttachment>("event query since until count first last by_event_time");
+        .With<CaseAttachment>("event query since until count first last by_event_time result")
+        .With<CaseResult>("columns rows events more");
 
     private readonly SortedDictionary<string, CasePart> _parts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SortedSet<string>> _byIncident = [];

@@ -4,24 +4,30 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Replicated.Decisions;
+using Massif.Replicated.Detection;
 using static Massif.Replicated.Casework.CaseDesk;
 
 namespace Massif.Replicated.Casework;
 
-/// <summary>Attaches to, merges and splits incidents. The hash of a report only goes into the history and the ledger.</summary>
-internal sealed class CaseworkHandler(CaseDesk desk, DomainDescription domain)
+/// <summary>Opens, attaches to, merges and splits incidents. The hash of a report only goes into the history and the ledger.</summary>
+internal sealed class CaseworkHandler(CaseDesk desk, Correlation correlation, DomainDescription domain)
     : DecisionHandler<IncidentEdit>(DecisionKind.Incidents, "casework")
 {
     protected override IncidentEdit? Parse(string text, ConfigErrors errors)
     {
-        var edit = IncidentEdit.Parse(text, errors);
-        if (domain.Has(Feature.WholeHolds) || edit?.NamesArrivals(text) is not true) return edit;
+        if (domain.Has(Feature.ManualCases) || !IncidentEdit.NamesManualCase(text))
+        {
+            var edit = IncidentEdit.Parse(text, errors);
+            if (domain.Has(Feature.WholeHolds) || edit?.NamesArrivals(text) is not true) return edit;
+        }
+
         errors.Add(DecisionKind.Incidents, 0, "", IncidentEdit.Malformed);
         return null;
     }
 
     protected override Rejection? Validate(IncidentEdit request, DecisionContext context) => Rejection.Invalid(
-        desk.Resolve(request.Incident) is not { } incident ? $"there is no incident {request.Incident}" : request.Do switch
+        request.Do == IncidentEdit.Create ? CreationError(request, context)
+        : desk.Resolve(request.Incident) is not { } incident ? $"there is no incident {request.Incident}" : request.Do switch
         {
             IncidentEdit.Report => null,
             IncidentEdit.Merge => MergeError([incident, .. request.Ids!], UserOf(context)),
@@ -34,9 +40,13 @@ internal sealed class CaseworkHandler(CaseDesk desk, DomainDescription domain)
     protected override void Apply(IncidentEdit request, DecisionContext context, PastDecision entry)
     {
         if (request.Do == IncidentEdit.Report) return;
-        var incident = IdOf(desk.Resolve(request.Incident)!);
+        var incident = IdOf(desk.Resolve(request.Incident) ?? request.Incident);
         var note = desk.EntryOf(context, request.Note(), request.Text) with { Attachments = request.Attachments };
-        if (request.Do == IncidentEdit.Merge)
+        if (request.Do == IncidentEdit.Create)
+        {
+            correlation.OnAlarm(AlarmOf(request, context));
+        }
+        else if (request.Do == IncidentEdit.Merge)
         {
             var aliases = new List<string>();
             foreach (var id in request.Ids!)
@@ -64,10 +74,20 @@ internal sealed class CaseworkHandler(CaseDesk desk, DomainDescription domain)
         desk.Files.Trim();
     }
 
-    private static string? AttachmentError(IncidentEdit request, IReadOnlyList<CaseAttachment> attached) => request.Attachments!
-        .Select(item => item.Event is { } id && !EventId.TryParse(id, out _) ? $"{id} is not an event ID"
+    private static string? AttachmentError(IncidentEdit request, IReadOnlyList<CaseAttachment> attached) =>
+        (request.Attachments ?? [])
+        .Select(item => item.ListedEvents().FirstOrDefault(id => !EventId.TryParse(id, out _)) is { } id ? $"{id} is not an event ID"
             : request.Do == IncidentEdit.Detach && !attached.Contains(item) ? $"the {item} is not attached" : null)
         .FirstOrDefault(error => error is not null);
+
+    private Alarm AlarmOf(IncidentEdit request, DecisionContext context) => Alarm.OfCase(
+        IdOf(request.Incident), request.Title!, Enum.Parse<AlarmSeverity>(request.Severity!, ignoreCase: true), context.Time,
+        domain.Channels.Select(channel => channel.Name));
+
+    private string? CreationError(IncidentEdit request, DecisionContext context) =>
+        desk.Resolve(request.Incident) is not null ? $"the incident {request.Incident} already exists"
+        : correlation.IsSuppressed(AlarmOf(request, context)) ? $"an exception holds back the alarms of {BuiltInRule.Manual.Id}"
+        : AttachmentError(request, []) ?? desk.WhyFull(request.Incident, UserOf(context));
 
     private string? WhyFull(IncidentEdit request, string incident, DecisionContext context) =>
         request is { Do: not IncidentEdit.Attach, Text: null } ? null : desk.WhyFull(incident, UserOf(context));

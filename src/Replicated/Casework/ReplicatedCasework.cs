@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Modules;
 
@@ -14,7 +15,7 @@ internal static class ReplicatedCasework
         state.Get<AgreedIncidents>().Changed += desk.Follow;
         var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves), state.Domain.Tenant);
         return new(
-            Feature.Incidents, [files], [new CaseworkHandler(desk, state.Domain)],
+            Feature.Incidents, [files], [new CaseworkHandler(desk, state.Get<Correlation>(), state.Domain)],
             [new("cases of incidents, with their copies", 10L * files.ByteLimit)]);
     }
 }

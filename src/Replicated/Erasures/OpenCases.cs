@@ -29,9 +29,8 @@ internal sealed class OpenCases(ModuleSet state)
     private List<(string Incident, EventId Id)> Events => field ??=
     [
         .. from file in Files
-           from attachment in file.Attachments()
-           where attachment.Event is not null
-           select (file.Incident, EventId.TryParse(attachment.Event!, out var id) ? id : default),
+           from listed in file.Attachments().SelectMany(attachment => attachment.ListedEvents())
+           select (file.Incident, EventId.TryParse(listed, out var id) ? id : default),
     ];
 
     /// <summary>Returns why something of an open case is not erased.</summary>

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Cep.Schedules;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Query;
@@ -36,6 +37,7 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
         _incidents.EraseLinks(_finder.IsSupplied);
         foreach (var id in _store.ListIds()) EraseFrom(id);
         EraseKeysElsewhere();
+        EraseResultsInCases();
         if (_erasesNames) RemoveLookedUpTables();
         state.Get<AgreedSchedules>().RunAgain();
         var places = agreed.SelectMany(one => one.Redaction.Indexes, (one, index) => (one.Redaction.Position, index)).ToHashSet();
@@ -147,9 +149,31 @@ internal sealed class QuoteEraser(ModuleSet state, IReadOnlyList<AgreedRedaction
         foreach (var (id, _, file) in files.Parts.Where(part => part.File.Alarms.Any(copy => keys.ContainsKey(copy.Id))).ToList())
         {
             var copies = file.Alarms.Select(copy => keys.TryGetValue(copy.Id, out var fields)
-                ? copy with { Key = new(copy.Key.Where(part => fields.Contains(part.Key))) }
+                ? copy with { Key = new(copy.Key.Where(part => fields.Contains(part.Key))), Title = TitleOf(copy) }
                 : copy);
             files.Put(id, file with { Alarms = [.. copies] });
         }
+
+        string TitleOf(CaseAlarm copy) =>
+            copy.Rule == BuiltInRule.Manual.Id && state.Domain.Has(Feature.ManualCases) ? BuiltInRule.Manual.Title : copy.Title;
+    }
+
+    // It is unknown which rows an event is behind, so they all go.
+    private void EraseResultsInCases()
+    {
+        var files = state.Get<CaseFiles>();
+        foreach (var (id, _, file) in files.Parts.Where(part => part.File.Entries.Any(HasErased)).ToList())
+        {
+            var entries = file.Entries.Select(entry => entry with { Attachments = entry.Attachments?.Select(WithoutRows).ToList() });
+            files.Put(id, file with { Entries = [.. entries] });
+        }
+
+        bool HasErased(CaseEntry entry) => entry.Attachments?.Any(item => item.Result?.Events.Any(IsGone) == true) == true;
+
+        bool IsGone(string text) => EventId.TryParse(text, out var id) && IsErased(id);
+
+        CaseAttachment WithoutRows(CaseAttachment item) => item.Result is { } result && result.Events.Any(IsGone)
+            ? item with { Result = new([], [], [.. result.Events.Where(one => !IsGone(one))], More: true) }
+            : item;
     }
 }
