@@ -66,6 +66,7 @@ public sealed class Rule
         KeepsAllEvents = CountsAlarms || CloseNanoseconds < WindowNanoseconds || definition.Unless is not null
             || !((kind == RuleKind.Sum && definition.Sum.Length == 0) || test is StepTest or WithOwnWindows);
         Lists = [.. where.Lists.Distinct()];
+        Tables = [.. where.Tables.Distinct()];
         Digest = [.. DigestOf(definition)];
     }
 
@@ -81,8 +82,14 @@ public sealed class Rule
     /// <summary>Gets SHA-256 over everything that affects the state of the rule, and its title and severity.</summary>
     public ImmutableArray<byte> Digest { get; }
 
-    /// <summary>Gets the names of the indicator lists that it reads.</summary>
+    /// <summary>Gets the names of the indicator lists and tables that it tests.</summary>
     public ImmutableArray<string> Lists { get; }
+
+    /// <summary>Gets those of <see cref="Lists"/> against which it tests a number, and which must therefore be tables.</summary>
+    public ImmutableArray<string> Tables { get; }
+
+    /// <summary>Gets the names after <c>listed_in</c>, including those in its search.</summary>
+    public ImmutableArray<string> Listed => CompiledSearch?.Lists ?? Lists;
 
     /// <summary>Gets the most steps that its conditions take for each byte of an event. Real events need a small part of them.</summary>
     public long StepsPerByte { get; }

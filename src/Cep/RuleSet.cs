@@ -54,6 +54,9 @@ public sealed class RuleSet
     /// <summary>Gets the lists with which a matcher of these rules starts. On a core, they come from the replicated state.</summary>
     public ImmutableArray<IndicatorList> Indicators { get; private init; } = [];
 
+    /// <summary>Gets the names of the tables that its scheduled searches fill.</summary>
+    public IEnumerable<string> FilledTables => Rules.Select(rule => rule.Definition.Schedule?.Into).OfType<string>();
+
     /// <summary>Gets the tables with which a backtest of scheduled searches starts.</summary>
     public ImmutableArray<LookupTable> Tables { get; private init; } = [];
 
@@ -135,9 +138,10 @@ public sealed class RuleSet
         }
     }
 
-    /// <summary>Returns the names after <c>lookup</c> in some rules of this set.</summary>
+    /// <summary>Returns the names after <c>lookup</c> and <c>listed_in</c> in some rules of this set.</summary>
     public IReadOnlySet<string> TablesReadBy(IEnumerable<RuleDefinition> readers) =>
-        readers.SelectMany(rule => Find(rule.Id)!.CompiledSearch?.Lookups ?? []).ToHashSet(StringComparer.Ordinal);
+        readers.Select(rule => Find(rule.Id)!).SelectMany(rule => rule.Listed.Concat(rule.CompiledSearch?.Lookups ?? []))
+            .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>Returns why rules cannot be switched, or cannot get an exception with a condition; null if they can.</summary>
     /// <param name="ids">The rules.</param>

@@ -97,7 +97,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedRules.CreateParts(this));
         Add(ReplicatedDetection.Create(this, rules, feed, edge => provider?.Outages?.PhaseOf(edge.Value).IsDown == true));
         Add(ReplicatedCasework.Create(this, feed));
-        Add(ReplicatedIntel.Create(this, name => Get<AgreedTables>().Current.Find(name) is not null));
+        Add(ReplicatedIntel.Create(this, name => Get<AgreedTables>().IsTaken(name, Correlation.Rules)));
         Add(ReplicatedTables.Create(this));
         Add(ReplicatedRules.Create(this, ReplicatedSchedules.SourcesOf(this).Check));
         Add(ReplicatedRules.CreateTuning(this));

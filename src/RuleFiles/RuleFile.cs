@@ -107,6 +107,12 @@ public static class RuleFile
             return false;
         }
 
+        if (!domain.Has(Feature.ListedTables) && rules.Rules.FirstOrDefault(NeedsListedTables) is { } listing)
+        {
+            errors.Add(file, 0, listing.Definition.Id, Feature.ListedTables.UpgradeMessage("listed_in with a table requires"));
+            return false;
+        }
+
         if (!domain.Has(Feature.ExactStages) && rules.Rules.FirstOrDefault(rule => rule.Search?.NeedsExactStages == true) is { } search)
         {
             errors.Add(file, 0, $"{search.Definition.Id}.search", Feature.ExactStages.UpgradeMessage("lookup TABLE KEY as FIELD requires"));
@@ -118,6 +124,9 @@ public static class RuleFile
 
     /// <summary>Returns whether a rule has the key <c>author</c> or <c>imported</c>.</summary>
     public static bool HasOrigin(Rule rule) => rule is { Definition: { Author.Length: > 0 } or { Imported.Length: > 0 } };
+
+    private static bool NeedsListedTables(Rule rule) =>
+        !rule.Tables.IsEmpty || rule.Definition.Examples.Any(example => example.Tables.Count > 0);
 
     private static string? NewerKeyOf(Rule rule) => rule switch
     {

@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Query;
 using Massif.Query.Intel;
+using Massif.Query.Tables;
 
 namespace Massif.RuleFiles;
 
@@ -134,7 +135,7 @@ internal static class RuleReader
             map.LineOf("lines"),
             [.. map.List("lines", 1, LinesMax).Select(line => LineOf(map, line))],
             TextsOf(map, "alarms", 0, LinesMax, "the values of a key, separated by a space"));
-        example = example with { Indicators = IndicatorsOf(map) };
+        example = example with { Indicators = IndicatorsOf(map), Tables = TablesOf(map) };
         map.End();
         return example;
     }
@@ -147,6 +148,25 @@ internal static class RuleReader
         var values = map.Has(Key) ? TextsOf(map, Key, 1, LinesMax, Allowed) : [];
         foreach (var value in values.Where(value => IndicatorKey.Parse(value) is null)) map.Error(Key, $"'{value}' is not {Allowed}");
         return values;
+    }
+
+    // An empty map is an error too: below feature level 5, every example with this key must be rejected.
+    private static List<(string, IReadOnlyList<string>)> TablesOf(YamlMap example)
+    {
+        const string Key = "tables";
+        if (!example.Has(Key)) example.Refuse(Key, "is empty");
+        if (example.Map(Key, required: false) is not { } map) return [];
+        if (map.Entries.Count == 0) example.Error(Key, "is empty");
+        var tables = new List<(string, IReadOnlyList<string>)>();
+        foreach (var name in map.Entries.Keys)
+        {
+            var keys = TextsOf(map, name, 0, LinesMax, "a key");
+            if (LookupTable.CheckName(name) is { } error) map.Error(name, error);
+            else if (keys.Exists(key => key.Length is 0 or > 1_024)) map.Error(name, "a key has 1 to 1,024 characters");
+            else tables.Add((name, [.. keys.Distinct()]));
+        }
+
+        return tables;
     }
 
     private static ExampleLine LineOf(YamlMap example, YamlNode item)

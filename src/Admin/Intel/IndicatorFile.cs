@@ -13,6 +13,9 @@ internal static class IndicatorFile
     /// <summary>The error for a file without indicators.</summary>
     public const string Empty = "it has no usable indicators; to clear a list, remove it";
 
+    private const string OfNames =
+        "Names, such as those of users or programs, belong in a table, which listed_in tests too: massif table set NAME FILE";
+
     private static readonly Regex JsonStart = new(@"\A\s*(\{|\[\s*([{""\]]|\z))");
 
     /// <summary>Loads a file or pipe.</summary>
@@ -54,7 +57,11 @@ internal static class IndicatorFile
             new IndicatorLines(import).Read(Open);
 
         if (import.Invalid > 0 && (!skipsInvalid || import.Set.Count == 0))
-            throw new InvalidEntriesException($"invalid entries: {import.Invalid:N0}\n{string.Join('\n', import.Errors)}");
+        {
+            var advice = import.Set.Count < import.Invalid ? $"\n{OfNames}" : "";
+            throw new InvalidEntriesException($"invalid entries: {import.Invalid:N0}\n{string.Join('\n', import.Errors)}{advice}");
+        }
+
         // A failed or stale download must not empty a list.
         if (import.Set.Count == 0) throw new FormatException(string.Join('\n', import.Describe().Prepend(Empty)));
         return import;

@@ -39,7 +39,7 @@ internal sealed class IndicatorLines(IndicatorImport import)
     {
         using var lines = open();
         while (lines.ReadLine() is { Length: <= LineMax } line)
-            if (WordsOf(line).Length > 0) return Layouts.IsMatch(line.Trim());
+            if (WordsOf(line).Length > 0) return Layouts.IsMatch(line.Trim()) || CdbKeyOf(line.Trim()) is not null;
         return false;
     }
 
@@ -66,6 +66,14 @@ internal sealed class IndicatorLines(IndicatorImport import)
         }
     }
 
+    /// <summary>Returns the indicator in a line of a Wazuh list. Digits after the colon are a port, as in any other file.</summary>
+    private static string? CdbKeyOf(string line) =>
+        CdbLine.Parse(line) is { Key: var key, Value: var value } && IndicatorImport.IsIndicator(key)
+        && (value is not [>= '0' and <= '9', ..] || line[0] == '"' || key.Contains('/', StringComparison.Ordinal)
+            || !IndicatorImport.IsIndicator(line.Split([' ', ',', ';', '\t', '|'])[0]))
+            ? key
+            : null;
+
     private void Read(int number, string line, string[] words)
     {
         if (_isInSoa) _isInSoa = !line.Mentions(")");
@@ -75,6 +83,7 @@ internal sealed class IndicatorLines(IndicatorImport import)
             foreach (var name in words[1..].Where(name => name != words[0])) import.Add(number, name);
         else if (line.AsSpan().ContainsAny(Syntax) && Layouts.Match(line) is { Success: true } match) Read(number, line, match.Groups);
         else if (_isAdblock && (line.AsSpan().ContainsAny("*$^") || !char.IsLetterOrDigit(line[0]))) import.Skip("unsupported pattern");
+        else if (CdbKeyOf(line) is { } key) import.Add(number, key);
         else if (words is [_, "-", _]) import.Add(number, line);
         else if (words.Skip(1).Any(IndicatorImport.IsIndicator))
             import.Reject(number, line, "a single indicator; write a range as FIRST-LAST, and begin a comment with #");

@@ -36,15 +36,6 @@ internal static class IntelOperations
         (await context.Cores.QueryAsync(IntelApi.Lookup, new(IndicatorImport.Normalize(value), now.ToUnixTimeSeconds()), cancel))?.Matches
         ?? throw Failure.NotDone(IntelClient.Unavailable);
 
-    /// <summary>Returns rules with the lists that they read, so that they can run on this machine.</summary>
-    public static async Task<RuleSet> AddListsAsync(OperationContext context, RuleSet rules, CancellationToken cancel)
-    {
-        if (rules.Lists.IsEmpty) return rules;
-        if (context.WhyRestricted("indicator lists") is { } restricted) throw Failure.NotDone(restricted);
-        var (lists, error) = await new IntelClient(context.Cores).DownloadAsync(rules.Lists, cancel);
-        return error is null ? rules.With(lists) : throw Failure.NotDone(error);
-    }
-
     public static Task RemoveAsync(OperationContext context, IntelList list, CancellationToken cancel) =>
         context.DecideAsync(IntelEdit.DecisionKind, new IntelEdit(list.Name, list.Revision).ToString(), cancel);
 

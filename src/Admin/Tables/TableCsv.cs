@@ -8,14 +8,18 @@ internal sealed class TableCsv
 {
     private const int TitleRowsMax = 20;
 
-    private readonly string _text;
-
-    /// <summary>Finds the header, which is the widest of the first rows that name the key.</summary>
+    /// <summary>Finds the header, which is the widest of the first rows that name the key. Without a key, it reads a list.</summary>
     /// <exception cref="FormatException">The file is no text, or has no such header.</exception>
-    public TableCsv(ReadOnlySpan<byte> content, string key, Encoding? encoding)
+    public TableCsv(ReadOnlySpan<byte> content, string? key, Encoding? encoding)
     {
-        _text = Decode(content, encoding);
-        var candidates = Csv.FirstRowsOf(new StringReader(_text)).Take(TitleRowsMax).ToList();
+        var text = Decode(content, encoding);
+        if (key is null)
+        {
+            (Header, Rows) = KeyList.Read(text);
+            return;
+        }
+
+        var candidates = Csv.FirstRowsOf(new StringReader(text)).Take(TitleRowsMax).ToList();
         if (candidates.Count == 0) throw new FormatException("it is empty");
         var named = candidates.FindAll(row => IndexOf(key, row.Cells) >= 0);
         if (named.Count == 0)
@@ -29,6 +33,7 @@ internal sealed class TableCsv
         Header = named.MaxBy(WidthOf)!;
         KeyIndex = IndexOf(key, Header.Cells);
         TitleRows = candidates.Count(row => row.Line < Header.Line);
+        Rows = Csv.RowsOf(new StringReader(text), Delimiter).Where(row => row.Line > Header.Line && !row.Cells.SequenceEqual(Header.Cells));
 
         static int WidthOf(CsvRow row) => row.Cells.Count(cell => cell.Length > 0);
     }
@@ -42,9 +47,8 @@ internal sealed class TableCsv
     /// <summary>Gets the number of rows above the header.</summary>
     public int TitleRows { get; }
 
-    /// <summary>Gets the rows below the header, without repetitions of it.</summary>
-    public IEnumerable<CsvRow> Rows =>
-        Csv.RowsOf(new StringReader(_text), Delimiter).Where(row => row.Line > Header.Line && !row.Cells.SequenceEqual(Header.Cells));
+    /// <summary>Gets the rows below the header, without repetitions of it. They can be read once.</summary>
+    public IEnumerable<CsvRow> Rows { get; }
 
     /// <summary>Returns the start of a cell, for a message.</summary>
     public static string Quoted(string cell) => cell.Length > 60 ? $"'{cell[..60]}...'" : $"'{cell}'";

@@ -4,7 +4,7 @@ using Massif.Query.Tables;
 
 namespace Massif.Admin;
 
-/// <summary>Makes a lookup table of a CSV file, or names the lines that prevent it.</summary>
+/// <summary>Makes a lookup table of a CSV file or a list of keys, or names the lines that prevent it.</summary>
 internal sealed partial class TableImport
 {
     /// <summary>The largest file. UTF-16 and quotes make it larger than its table.</summary>
@@ -19,9 +19,9 @@ internal sealed partial class TableImport
     private readonly List<string> _errors = [];
     private readonly List<string> _notes = [];
 
-    /// <summary>Reads a file.</summary>
+    /// <summary>Reads a file. It is a <see cref="KeyList"/> if <paramref name="key"/> is null.</summary>
     /// <exception cref="FormatException">It is no valid table. The message has a line for each cause.</exception>
-    public TableImport(string name, ReadOnlySpan<byte> content, string key, Encoding? encoding = null)
+    public TableImport(string name, ReadOnlySpan<byte> content, string? key, Encoding? encoding = null)
     {
         _csv = new(content, key, encoding);
         var header = _csv.Header.Cells;
@@ -29,7 +29,7 @@ internal sealed partial class TableImport
         _columns = [_csv.KeyIndex, .. others];
         if (_columns.Length > LookupTable.ColumnsMax) throw new FormatException($"a table can have {LookupTable.ColumnsMax} columns");
         if (_csv.TitleRows > 0) _notes.Add($"The header is on line {_csv.Header.Line}. The lines above it were left out.");
-        if (_columns.Length == 1) _notes.Add("The file has no column besides the key, so lookup adds nothing.");
+        if (_columns.Length == 1 && key is not null) _notes.Add("The file has no column besides the key, so lookup adds nothing.");
         ReadRows();
         NoteDoubtfulKeys();
         for (var column = 1; column < _columns.Length; column++) ReadFormattedNumbers(column);

@@ -22,6 +22,19 @@ internal static class TableOperations
         await context.Cores.QueryAsync(TableApi.Rows, new(table.Name, table.Revision, from), cancel)
         ?? throw context.Unknown("the rows of tables");
 
+    public static async Task<LookupTable> DownloadAsync(OperationContext context, TableInfo table, CancellationToken cancel)
+    {
+        var rows = new List<IReadOnlyList<string>>();
+        for (int? next = 0; next is { } from;)
+        {
+            var page = await ReadPageAsync(context, table, from, cancel);
+            rows.AddRange(page.Rows);
+            next = page.Next;
+        }
+
+        return LookupTable.Create(table.Name, table.Columns, rows);
+    }
+
     public static Task RemoveAsync(OperationContext context, TableInfo table, CancellationToken cancel) =>
         context.DecideAsync(DecisionKind.Tables, new TableEdit(table.Name, table.Revision).ToText(), cancel);
 

@@ -11,6 +11,9 @@ internal interface ICompiledSearch
     /// <summary>Gets the names that its <c>lookup</c> stages read.</summary>
     ImmutableArray<string> Lookups { get; }
 
+    /// <summary>Gets the other names that it reads: those after <c>listed_in</c>.</summary>
+    ImmutableArray<string> Lists { get; }
+
     /// <summary>Gets the memory of its patterns.</summary>
     long PatternBytes { get; }
 }

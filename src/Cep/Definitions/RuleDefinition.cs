@@ -193,6 +193,9 @@ public sealed record RuleExample(int Line, IReadOnlyList<ExampleLine> Lines, IRe
 {
     /// <summary>Gets the content of every indicator list during the example.</summary>
     public IReadOnlyList<string> Indicators { get; init; } = [];
+
+    /// <summary>Gets the keys of the tables that <c>listed_in</c> tests during the example.</summary>
+    public IReadOnlyList<(string Name, IReadOnlyList<string> Keys)> Tables { get; init; } = [];
 }
 
 /// <summary>A line of an example.</summary>

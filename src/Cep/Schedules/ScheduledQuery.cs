@@ -82,6 +82,7 @@ internal sealed class ScheduledQuery
         if (Subsearches.In(condition).Count > 0)
             throw new ScheduleException("search", "cannot have a subsearch. Fill a table with another rule's into, and use lookup");
         if (!EventFilter.TryParseSearch(condition, out var filter, out error)) throw new ScheduleException("search", error);
+        if (!context.IsExact && filter.Tables.Any()) throw new ScheduleException("search", EventFilter.NumbersNeedTables);
         return filter.Lists.Any() ? filter.With(context.Lists) : filter;
     }
 

@@ -54,7 +54,7 @@ public sealed class ScheduledSearch : ICompiledSearch
     /// <summary>Gets the names after <c>lookup</c>, each of which belongs to a table or to an indicator list.</summary>
     public ImmutableArray<string> Lookups { get; }
 
-    /// <summary>Gets the names of the other indicator lists that it reads.</summary>
+    /// <summary>Gets the names of the other indicator lists and tables that it reads.</summary>
     public ImmutableArray<string> Lists { get; }
 
     /// <summary>Gets whether it reads the assets.</summary>

@@ -14,23 +14,14 @@ internal static class DomainLists
     /// <param name="cancel">Cancels the download.</param>
     public static async Task<RuleSet> AddAsync(RuleSet rules, string? directory, ParseResult parse, CancellationToken cancel)
     {
-        rules = await AddListsAsync(rules, directory, parse, cancel);
-        if (directory is null || !ScheduleInputs.AreNeeded(rules)) return rules;
-        using var session = await OperatorAccess.OpenSessionAsync(parse, directory, FailureKind.NotDone, cancel);
-        return await ScheduleInputs.AddAsync(session, rules, cancel);
-    }
-
-    private static async Task<RuleSet> AddListsAsync(RuleSet rules, string? directory, ParseResult parse, CancellationToken cancel)
-    {
-        if (rules.Lists.IsEmpty) return rules;
-        if (directory is not null)
+        if (directory is not null && RuleInputs.AreNeeded(rules))
         {
             using var session = await OperatorAccess.OpenSessionAsync(parse, directory, FailureKind.NotDone, cancel);
-            rules = await IntelOperations.AddListsAsync(session, rules, cancel);
+            rules = await RuleInputs.AddAsync(session, rules, cancel);
         }
 
         // Having no lists is normal for a whole rule set with the built-in rules.
-        if (rules.Indicators.IsEmpty
+        if (!rules.Lists.IsEmpty && rules.Indicators.IsEmpty
             && (rules.Rules.All(rule => !rule.Lists.IsEmpty) || rules.Lists is not [Massif.Query.Intel.IndicatorList.Any]))
         {
             var cause = directory is null ? "without --domain there are" : "the domain has";

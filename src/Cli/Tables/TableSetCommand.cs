@@ -8,14 +8,13 @@ namespace Massif.Cli;
 internal sealed class TableSetCommand
 {
     private readonly Argument<string> _name = new("NAME") { Description = "The table." };
-    private readonly Argument<string> _file = new("FILE") { Description = "CSV with a header." };
+    private readonly Argument<string> _file = new("FILE") { Description = "CSV with a header, or else one key or key:value on each line." };
     private readonly Option<bool> _dryRun = new(Confirmation.DryRun) { Description = "Check the file. Needs no domain." };
 
-    private readonly Option<string> _key = new("--key")
+    private readonly Option<string?> _key = new("--key")
     {
-        Description = "The column that identifies a row.",
+        Description = "The column that identifies a row. Required for CSV.",
         HelpName = "COLUMN",
-        Required = true,
     };
 
     public Command Create()
@@ -44,11 +43,13 @@ internal sealed class TableSetCommand
             if (File.Exists(Path.Combine(DomainLocation.Of(parse), "domain.yaml")))
                 await Report.StepAsync(parse, () => UploadAsync(parse, table, cancel)); // Only the file determines the exit code.
         });
-        return command.WithExamples("massif table set owners owners.csv --key user.name");
+        return command.WithExamples(
+            "massif table set owners owners.csv --key user.name", "massif table set former-staff names.txt  # for listed_in");
     }
 
     private static string Describe(LookupTable table) =>
-        Output.Printable($"rows: {table.Count:N0}; key: {table.Columns[0]}; other columns: {string.Join(", ", table.Columns.Skip(1))}");
+        Output.Printable($"rows: {table.Count:N0}; key: {table.Columns[0]}"
+            + (table.Columns.Length > 1 ? $"; other columns: {string.Join(", ", table.Columns.Skip(1))}" : ""));
 
     private static async Task UploadAsync(ParseResult parse, LookupTable table, CancellationToken cancel)
     {
@@ -69,7 +70,8 @@ internal sealed class TableSetCommand
         if (2 * table.Count < current?.Rows) await Confirmation.PauseAsync(parse, change, cancel);
         await TableOperations.SetAsync(session, all, table, cancel);
         session.Show($"{(current is null ? "Created" : "Replaced")} the table {table.Name} ({Describe(table)}).");
-        session.Show($"Use it in a search: | lookup {table.Name} FIELD");
+        session.Show($"Test its keys in a rule or search: FIELD listed_in {table.Name}");
+        if (table.Columns.Length > 1) session.Show($"Use it in a search: | lookup {table.Name} FIELD");
     }
 
     private TableImport Read(ParseResult parse)
@@ -78,9 +80,11 @@ internal sealed class TableSetCommand
         try
         {
             if (!File.Exists(path)) throw new IOException(Directory.Exists(path) ? "it is a directory" : "there is no such file");
+            if (parse.GetValue(_key) is null && Path.GetExtension(path).ToUpperInvariant() is ".CSV" or ".TSV")
+                throw new FormatException("name the column that identifies a row with --key");
             using var file = File.OpenRead(path);
             var content = IndicatorFile.Load(file, TableImport.FileBytesMax);
-            return new(parse.GetValue(_name)!, content, parse.GetValue(_key)!, parse.GetValue(ImportEncoding.Option));
+            return new(parse.GetValue(_name)!, content, parse.GetValue(_key), parse.GetValue(ImportEncoding.Option));
         }
         catch (Exception failed) when (failed is FormatException or IOException or UnauthorizedAccessException)
         {

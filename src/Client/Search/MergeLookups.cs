@@ -36,7 +36,11 @@ internal sealed class MergeLookups(
         foreach (var info in neededTables)
         {
             if (await DownloadAsync(info, cancel) is not { } table) return null;
-            context = context with { Tables = [.. context.Tables!.Value.Select(header => header.Name == table.Name ? table : header)] };
+            context = context with
+            {
+                Tables = [.. context.Tables!.Value.Select(header => header.Name == table.Name ? table : header)],
+                Lists = [.. context.Lists.Select(header => header.Name == table.Name ? table.AsList() : header)],
+            };
         }
 
         foreach (var list in neededLists)

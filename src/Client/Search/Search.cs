@@ -215,6 +215,7 @@ public sealed record SearchRequest
                 Range = StageSyntax.RangeFor(Nanoseconds(sent.Since) ?? long.MinValue, until, filter),
                 Zone = StageZone,
                 Tables = headers,
+                Lists = HasExactStages ? [.. (headers ?? []).Select(table => table.AsList())] : [],
             };
 
             static long? Nanoseconds(string? text) => text is not null && Rfc3339.TryParse(text, out var time) ? time : null;

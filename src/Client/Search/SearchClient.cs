@@ -157,12 +157,18 @@ public static class SearchClient
 
         if (client.Options.ReadsOnlyEvents && plan is not null && (plan.HasLookups || plan.Lookups.Any()))
             return Invalid(TokenApi.ReadsOnlyEvents);
-        if (plan is not null && plan.Lookups.Any())
+        var inFilter = request.Where is { } where && EventFilter.TryParseSearch(where, out var filter, out _) ? filter.Lists : [];
+        List<string> names = [.. plan?.Lookups ?? []];
+        List<string> listed = client.Options is { IsRestricted: false, ReadsOnlyEvents: false }
+            ? [.. inFilter.Union(plan?.Lists ?? []).Except([IndicatorList.Any])]
+            : [];
+        if (names.Count + listed.Count > 0)
         {
-            var (tables, failure) = await SearchTables.ChooseAsync(client, request, plan, cancel);
+            var (tables, failure) = await SearchTables.ChooseAsync(client, request, names, listed, cancel);
             if (failure is not null) return failure;
             request = request with { Tables = tables };
-            if (!StagePlan.TryParse(request.Stages!, request.StageContext, out plan, out var withColumns)) return Invalid(withColumns);
+            if (plan is not null && !StagePlan.TryParse(request.Stages!, request.StageContext, out plan, out var withColumns))
+                return Invalid(withColumns);
         }
 
         if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
@@ -177,7 +183,7 @@ public static class SearchClient
 
         var lists = plan?.Lists.ToList() ?? [];
         IReadOnlyList<IntelList> known = [];
-        if (request.Where is { } where && EventFilter.TryParseSearch(where, out var filter, out _)) lists.AddRange(filter.Lists);
+        lists.AddRange(inFilter.Except(request.Tables?.Select(table => table.Name) ?? []));
         if (lists.Count > 0)
         {
             if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);

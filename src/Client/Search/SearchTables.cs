@@ -1,5 +1,5 @@
 using Massif.Contracts;
-using Massif.Query.Stages;
+using Massif.Query.Intel;
 using Massif.Query.Tables;
 
 namespace Massif.Client;
@@ -7,19 +7,18 @@ namespace Massif.Client;
 /// <summary>Fixes the revisions of the lookup tables that a search reads, so that all cores and all pages use the same rows.</summary>
 internal static class SearchTables
 {
-    /// <summary>Returns the tables among the names after <c>lookup</c>, or else an error.</summary>
+    /// <summary>Returns the tables among the names after <c>lookup</c> and <c>listed_in</c>, or else an error.</summary>
     public static async Task<(IReadOnlyList<TableInfo> Tables, SearchAnswer? Failure)> ChooseAsync(
-        VotingClient client, SearchRequest request, StagePlan plan, CancellationToken cancel)
+        VotingClient client, SearchRequest request, List<string> names, List<string> listed, CancellationToken cancel)
     {
-        var names = plan.Lookups.ToList();
-        if (names.Count == 0) return ([], null);
         if (request.Scope?.Tables is { } ofFirstPage) return (ofFirstPage, null);
         if (await client.QueryAsync(TableApi.List, Empty.Value, cancel) is not { Tables: var all })
             return ([], Failed(TableApi.Unavailable));
-        var tables = all.Where(table => names.Contains(table.Name)).ToList();
-        if (tables.Count == names.Count) return (tables, null);
+        var tables = all.Where(table => names.Contains(table.Name) || listed.Contains(table.Name)).ToList();
+        if (tables.Count == names.Union(listed).Count()) return (tables, null);
         if (await new IntelClient(client).ListAsync(cancel) is not { Lists: var lists }) return ([], Failed(IntelClient.Unavailable));
-        var unknown = LookupTable.CheckKnown(names, [.. all.Select(table => table.Name)], [.. lists.Select(list => list.Name)]);
+        List<string> ofTables = [.. all.Select(table => table.Name)], ofLists = [.. lists.Select(list => list.Name)];
+        var unknown = LookupTable.CheckKnown(names, ofTables, ofLists) ?? IndicatorList.CheckKnown(listed, ofLists, ofTables);
         return (tables, unknown is null ? null : Failed(unknown) with { IsInvalid = true });
     }
 

@@ -22,17 +22,19 @@ internal sealed class IntelModule : CoreModule
         api.MapJson(IntelApi.Lookup, async call => Find(await TableAsync(call.Model, call.Cancel), call.Request));
     }
 
-    /// <summary>Gives a search the lists that it reads. Returns null after sending an error.</summary>
+    /// <summary>Gives a search the lists and tables that its filter tests. Returns null after sending an error.</summary>
     public static async Task<SearchQuestion?> BindAsync(SearchQuestion question, ApiCall<SearchParameters> call, ICoreReadModel model)
     {
         if (question.Where is not { } where || !where.Lists.Any()) return question;
         var table = await TableAsync(model, call.Cancel);
-        if ((call.Request.Intel ?? table.Version) != table.Version)
+        var listed = await TableBinder.ChooseListedAsync(call, model);
+        var names = listed?.Select(one => one.Name).ToList() ?? [];
+        if (listed is not { } tables || (call.Request.Intel ?? table.Version) != table.Version)
             await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status409Conflict, "this core has another version of the lists");
-        else if (table.CheckKnown(where.Lists) is { } unknown)
+        else if ((table.CheckKnown(where.Lists, names) ?? IndicatorList.CheckTables(where.Tables, names)) is { } unknown)
             await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, $"where: {unknown}");
         else
-            return question with { Where = where.With(table.Lists), IsSelfContained = false };
+            return question with { Where = where.With([.. table.Lists, .. tables.Select(one => one.AsList())]), IsSelfContained = false };
         return null;
     }
 

@@ -46,6 +46,13 @@ internal static class StageBinder
             context = context with { Tables = tables };
         }
 
+        if (request.Stages?.Contains("listed_in", StringComparison.OrdinalIgnoreCase) == true)
+        {
+            if (await TableBinder.ChooseListedAsync(call, model) is not { } listed)
+                return await FailAsync("this core has another version of the tables", StatusCodes.Status409Conflict);
+            context = context with { Lists = [.. context.Lists, .. listed.Select(table => table.AsList())] };
+        }
+
         if (!StagePlan.TryParse(request.Stages ?? "", context, out var plan, out var error)) return await FailAsync($"stages: {error}");
         if (!plan.HasLookups) return question with { Stages = plan };
 

@@ -39,8 +39,11 @@ internal abstract class Condition
     /// <summary>Gets the tags of pipelines that it tests.</summary>
     public virtual IEnumerable<string> Tags => [];
 
-    /// <summary>Gets the names of the indicator lists that it reads.</summary>
+    /// <summary>Gets the names of the indicator lists and tables that it reads.</summary>
     public virtual IEnumerable<string> Lists => [];
+
+    /// <summary>Gets those of <see cref="Lists"/> against which it tests a number, and which must therefore be tables.</summary>
+    public virtual IEnumerable<string> Tables => [];
 
     /// <summary>Gets the conditions that it joins with <c>and</c> or <c>or</c>.</summary>
     public virtual ImmutableArray<Condition> Parts => [];
@@ -70,6 +73,8 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
     public override IEnumerable<string> Tags => parts.SelectMany(part => part.Tags);
 
     public override IEnumerable<string> Lists => parts.SelectMany(part => part.Lists);
+
+    public override IEnumerable<string> Tables => parts.SelectMany(part => part.Tables);
 
     public override ImmutableArray<Condition> Parts => parts;
 
@@ -118,6 +123,8 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
 
     public override IEnumerable<string> Lists => parts.SelectMany(part => part.Lists);
 
+    public override IEnumerable<string> Tables => parts.SelectMany(part => part.Tables);
+
     public override ImmutableArray<Condition> Parts => parts;
 
     public override Needles? Needles => Needles.Any([.. parts.Select(part => part.Needles)]);
@@ -157,6 +164,8 @@ internal sealed class Not(Condition part) : Condition
     public override IEnumerable<string> Tags => part.Tags;
 
     public override IEnumerable<string> Lists => part.Lists;
+
+    public override IEnumerable<string> Tables => part.Tables;
 
     public override ColumnFilter OnColumns() => part.OnColumns().Negate();
 

@@ -119,7 +119,8 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     public Condition ListedIn(ConditionField field, Token op, Token list, bool readsItems)
     {
         if (Source is null) throw new PredicateException(op, NoLists);
-        if (field.Kind is not (FieldKind.Text or FieldKind.Address))
+        var mayBeKey = field.Kind == FieldKind.Number && list.Text != IndicatorList.Any;
+        if (field.Kind is not (FieldKind.Text or FieldKind.Address) && !mayBeKey)
             throw new PredicateException(op, $"'listed_in' works only with address and text fields; '{field.Name}' is neither");
         if (list.Text != IndicatorList.Any && IndicatorList.CheckName(list.Text) is { } error) throw new PredicateException(list, error);
         return new ListedIn(field, list.Text, Source, readsItems);

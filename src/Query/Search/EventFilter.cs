@@ -34,6 +34,12 @@ public sealed class EventFilter
     /// <summary>Gets the names of the indicator lists that it reads. They count as empty, except after <see cref="With"/>.</summary>
     public IEnumerable<string> Lists => Condition.Lists;
 
+    /// <summary>Gets those of <see cref="Lists"/> against which it tests a number, and which must therefore be tables.</summary>
+    public IEnumerable<string> Tables => Condition.Tables;
+
+    /// <summary>Gets the error for <see cref="Tables"/> where <c>listed_in</c> cannot name a table.</summary>
+    public static string NumbersNeedTables => "'listed_in' works only with address and text fields";
+
     /// <summary>Gets bounds of the own time of all events for which it is true.</summary>
     public TimeBounds OwnTimes => TimeTests.OwnTimesOf(Condition);
 

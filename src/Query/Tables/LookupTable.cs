@@ -7,7 +7,7 @@ using Massif.Query.Intel;
 
 namespace Massif.Query.Tables;
 
-/// <summary>Rows of text that the stage <c>lookup</c> finds by their first column. Immutable, so any thread can read it.</summary>
+/// <summary>Rows of text, which <c>lookup</c> and <c>listed_in</c> find by their first column. Any thread can read it.</summary>
 /// <remarks>
 /// The content is the number of columns in one byte, their names, and then the rows in ascending order of their keys' bytes. Each name and
 /// cell is UTF-8 followed by the byte 255, which UTF-8 never uses. Equal tables thus have equal bytes.
@@ -144,9 +144,16 @@ public sealed class LookupTable
     }
 
     /// <summary>Returns the cells of the row with exactly this key; null if there is none.</summary>
-    public string[]? Find(string key)
+    public string[]? Find(string key) => IndexOf(key) is { } index ? RowAt(index) : null;
+
+    /// <summary>Returns it as <c>listed_in</c> reads it.</summary>
+    public IndicatorList AsList() => new(Name, IndicatorSet.Empty) { Table = new ListedTable(this) };
+
+    /// <summary>Returns the place of the row with exactly this key, and tries a likely one first; null if there is none.</summary>
+    internal int? IndexOf(string key, int? likely = null)
     {
         var wanted = Encoding.UTF8.GetBytes(key);
+        if (likely is { } first && _rowStarts[first] is var start && ReadCell(_content, ref start).SequenceEqual(wanted)) return first;
         var low = 0;
         var high = Count - 1;
         while (low <= high)
@@ -154,7 +161,7 @@ public sealed class LookupTable
             var middle = (low + high) / 2;
             var at = _rowStarts[middle];
             var order = ReadCell(_content, ref at).SequenceCompareTo(wanted);
-            if (order == 0) return RowAt(middle);
+            if (order == 0) return middle;
             if (order < 0) low = middle + 1;
             else high = middle - 1;
         }

@@ -9,7 +9,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Query;
-using Massif.Query.Intel;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -31,6 +30,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly AlarmTriage _triage;
     private readonly Action<Alarm, RuleSet>? _raised;
     private readonly ImmutableArray<string> _channels;
+    private readonly RuleLists _lists = new();
     private CorrelationEngine _engine;
     private string _rulesText = ""; // As an operator decided them; empty while those of the node's own file hold.
     private (string Text, RuleSet Rules) _compiled; // A state with this text needs no compilation.
@@ -84,7 +84,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _matchers = scratch?.Matchers;
         _work = scratch?.Work;
         Prepared = prepared;
-        PrepareWithNewRules([], _engine.Rules.Indicators);
+        _lists.Indicators = _engine.Rules.Indicators;
+        PrepareWithNewRules([]);
         _delivered = new(counters.Of("massif_events_delivered_total"), domain.Tenant);
         _correlated = new(counters.Of("massif_events_correlated_total"), domain.Tenant);
         _alarmsMade = counters.Of("massif_alarms_total");
@@ -239,8 +240,13 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets what conditions mean in this epoch.</summary>
     internal Dialect Dialect => Dialects.Of(_domain);
 
-    /// <summary>Replaces the indicator lists, also for the batches that are waiting.</summary>
-    internal void ReplaceLists(ImmutableArray<IndicatorList> lists) => Prepared.Use(Prepared.Setup with { Lists = lists });
+    /// <summary>Replaces the indicator lists or the tables, also for the batches that are waiting.</summary>
+    internal void ChangeLists(Action<RuleLists> change)
+    {
+        change(_lists);
+        if (_lists.Choose(Rules) is var lists && !lists.SequenceEqual(Prepared.Setup.Lists))
+            Prepared.Use(Prepared.Setup with { Lists = lists });
+    }
 
     /// <inheritdoc cref="CorrelationEngine.Erase" path="/summary"/>
     internal IReadOnlyList<AlarmId> Erase(Func<EventId, bool> isErased, IReadOnlySet<AlarmId> unkeyed) =>
@@ -447,18 +453,19 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void SkipDisabled()
     {
-        if (Prepared.Setup.Disabled != Tuning.Disabled) Prepared.Use(Prepared.Setup with { Disabled = Tuning.Disabled });
+        var skipped = _lists.AddWaiting(Tuning.Disabled);
+        if (Prepared.Setup.Disabled != skipped) Prepared.Use(Prepared.Setup with { Disabled = skipped });
     }
 
     private RuleSet AtLevel(RuleSet rules) => MatchSetup.RulesAt(_domain.FeatureLevel, rules);
 
-    private void PrepareWithNewRules(ImmutableArray<string> texts, ImmutableArray<IndicatorList> lists)
+    private void PrepareWithNewRules(ImmutableArray<string> texts)
     {
         var hasOwn = Shared is not null && !OwnRules.Rules.IsEmpty;
         Prepared.Use(new(_domain.FeatureLevel, _channels, _engine.Rules)
         {
             RuleTexts = texts,
-            Lists = lists,
+            Lists = _lists.Choose(Rules),
             Pool = _matchers,
             Own = hasOwn ? new(OwnRules, new RuleLimits(_domain.Tenant).StepsPerByte) : null,
         });
@@ -472,7 +479,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Rules = Shared?.With(rules) ?? rules;
         _engine = new(AtLevel(Rules), EngineLimits.Of(_domain)) { LatestTime = _engine.LatestTime, Channels = _channels };
         _compiled = (_rulesText, rules);
-        PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)], Prepared.Setup.Lists);
+        PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)]);
     }
 
     private static ReadOnlySpan<byte> TakePart(ref ReadOnlySpan<byte> state)

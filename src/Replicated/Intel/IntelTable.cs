@@ -22,8 +22,9 @@ public sealed record IntelTable(long Version, ImmutableArray<StoredList> All)
     /// <summary>Returns a list by its name.</summary>
     public StoredList? Find(string name) => All.FirstOrDefault(one => one.Info.Name == name);
 
-    /// <summary>Returns an error for the first name in a condition that selects no list; null if all do.</summary>
-    public string? CheckKnown(IEnumerable<string> names) => IndicatorList.CheckKnown(names, [.. All.Select(one => one.Info.Name)]);
+    /// <summary>Returns an error for the first name in a condition that selects no list and none of some tables; null if all do.</summary>
+    public string? CheckKnown(IEnumerable<string> names, IReadOnlyCollection<string>? tables = null) =>
+        IndicatorList.CheckKnown(names, [.. All.Select(one => one.Info.Name)], tables);
 
     /// <summary>Replaces a list, or removes it if <paramref name="list"/> is null.</summary>
     internal IntelTable With(long version, string name, StoredList? list) => new(

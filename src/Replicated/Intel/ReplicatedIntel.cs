@@ -11,7 +11,7 @@ internal static class ReplicatedIntel
     public static StateModule Create(ModuleSet state, Func<string, bool> isTable)
     {
         var correlation = state.Get<Correlation>();
-        var intel = new AgreedIntel(state.Domain, correlation.ReplaceLists);
+        var intel = new AgreedIntel(state.Domain, lists => correlation.ChangeLists(all => all.Indicators = lists));
         var tenant = state.Domain.Tenant;
         return new(
             Feature.Intel, [intel], [new IntelHandler(intel, correlation, state.Get<AgreedPolicy>().ActsWithoutApproval, isTable, tenant)],

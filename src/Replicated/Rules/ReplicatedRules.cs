@@ -6,6 +6,7 @@ using Massif.Replicated.Detection;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Modules;
 using Massif.Replicated.Policies;
+using Massif.Replicated.Tables;
 
 namespace Massif.Replicated.Rules;
 
@@ -20,6 +21,7 @@ internal static class ReplicatedRules
             state.Get<AgreedRuleParts>(), policy.ActsWithoutApproval)
         {
             CheckSearches = checkSearches,
+            TablesFor = state.Get<AgreedTables>().NamesFor,
         };
         var tenant = state.Domain.Tenant;
         var twoVersions = 2 * Math.Min(SignedText.BytesMax, tenant.Scale(PackedText.BytesMax)); // They stay at any quota.

@@ -25,6 +25,9 @@ internal sealed class RulesHandler(
     /// <summary>Gets what returns why the scheduled searches of new rules cannot run, given the current rules and the new ones.</summary>
     public required Func<RuleSet, RuleSet, string?> CheckSearches { get; init; }
 
+    /// <summary>Gets what returns the tables that <c>listed_in</c> can name in some rules.</summary>
+    public required Func<RuleSet, IReadOnlyCollection<string>> TablesFor { get; init; }
+
     public override (string Text, long Version)? Current => correlation.DecidedRules;
 
     /// <summary>Ends the switches and exceptions of rules that have just been removed.</summary>
@@ -56,9 +59,11 @@ internal sealed class RulesHandler(
     protected override Rejection? Validate(Request request, DecisionContext context)
     {
         var (text, version) = correlation.DecidedRules;
+        var tables = TablesFor(request.Rules);
         var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);
         return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
-            ?? Rejection.Invalid(intel.Table.CheckKnown(request.Decided.Lists.Remove(IndicatorList.Any)))
+            ?? Rejection.Invalid(intel.Table.CheckKnown(request.Decided.Lists.Remove(IndicatorList.Any), tables))
+            ?? Rejection.Invalid(IndicatorList.CheckTables(request.Decided.Rules.SelectMany(rule => rule.Tables), tables))
             ?? Rejection.Invalid(TenantRules.FindExcess(domain.Tenant, correlation.OwnRules, request.Decided))
             ?? Rejection.Invalid(CheckSearches(correlation.Rules, request.Rules))
             ?? (estimatesCost ? Rejection.Invalid(RuleChanges.Between(correlation.Rules, request.Rules).CostError()) : null)

@@ -6,6 +6,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Query.Intel;
 using Massif.Query.Stages;
+using Massif.Query.Tables;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Tables;
@@ -30,7 +31,7 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
             IsExact = domain.Has(Feature.ExactStages),
             IsByEventTime = domain.Has(Feature.EventTimes),
             Assets = assets.Current,
-            Lists = intel.Table.Lists,
+            Lists = [.. intel.Table.Lists, .. ListedBy(search).Select(table => table.AsList())],
             Tables = lacksOwnTable ? null : [.. tables.Current.Tables.Where(table => search.Lookups.Contains(table.Name))],
         };
         return new(context, rule.Cursor)
@@ -46,6 +47,7 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
     {
         var revisions = search.Lookups.Select(RevisionOf).ToList();
         var lists = search.Lists.Length > 0 || revisions.Contains(null) ? intel.Table.Version : 0;
+        revisions.AddRange(ListedBy(search).Select(table => table.Revision));
         var exceptions = ExceptionsOf(search, time).Select(one => Invariant($"{one.Number}"));
         var others = string.Join(',', revisions.Append(RevisionOf(search.Schedule.Into)).Concat(exceptions));
         var meaning = domain.Has(Feature.ExactStages) ? " exact" : "";
@@ -54,7 +56,8 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
 
     /// <summary>Returns another rule that has yet to fill a table of a search; null if there is none.</summary>
     public ScheduledSearch? FindAwaitedFiller(ScheduledSearch search, IEnumerable<ScheduledSearch> all) => all.FirstOrDefault(other =>
-        other != search && other.Schedule.Into is { } table && search.Lookups.Contains(table) && tables.Current.Find(table) is null);
+        other != search && other.Schedule.Into is { } table && tables.Current.Find(table) is null
+        && (search.Lookups.Contains(table) || Tests(search, table)));
 
     /// <summary>Returns why the new or changed searches of a rule set cannot run in this domain; null if they can.</summary>
     public string? Check(RuleSet before, RuleSet after)
@@ -62,19 +65,25 @@ internal sealed class RunSources(DomainDescription domain, AgreedIntel intel, Ag
         var searches = after.Rules.Select(rule => rule.Search).OfType<ScheduledSearch>().ToList();
         var known = before.Rules.Select(rule => rule.Definition.Schedule).OfType<RuleSchedule>().ToHashSet();
         var filled = searches.Select(search => search.Schedule.Into).ToHashSet();
+        var listed = tables.NamesFor(after);
         return searches.Where(search => !known.Contains(search.Schedule))
-            .Select(search => FindError(search, filled) is { } error ? $"{search.Definition.Id}: {error}" : null)
+            .Select(search => FindError(search, filled, listed) is { } error ? $"{search.Definition.Id}: {error}" : null)
             .FirstOrDefault(error => error is not null);
     }
 
     private string? RevisionOf(string? table) => table is null ? null : tables.Current.Find(table)?.Info.Revision;
 
-    private string? FindError(ScheduledSearch search, HashSet<string?> filled)
+    // A name that is looked up is not among the lists, although the search can test it too.
+    private bool Tests(ScheduledSearch search, string table) => tables.AreListed && search.Lists.Concat(search.Lookups).Contains(table);
+
+    private IEnumerable<LookupTable> ListedBy(ScheduledSearch search) => tables.Current.Tables.Where(table => Tests(search, table.Name));
+
+    private string? FindError(ScheduledSearch search, HashSet<string?> filled, IReadOnlyCollection<string> listed)
     {
         var unknown = search.Lookups.FirstOrDefault(name =>
             !filled.Contains(name) && tables.Current.Find(name) is null && intel.Table.Find(name) is null);
         if (unknown is not null) return $"there is no table or indicator list '{unknown}'; create it first";
-        return intel.Table.CheckKnown(search.Lists.Remove(IndicatorList.Any))
+        return intel.Table.CheckKnown(search.Lists.Remove(IndicatorList.Any), listed)
             ?? (search.Schedule.Into is { } table ? tables.CheckReplace(table, bytes: 0, isFromRule: true) : null);
     }
 

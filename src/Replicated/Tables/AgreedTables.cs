@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Query.Tables;
@@ -12,7 +13,8 @@ namespace Massif.Replicated.Tables;
 /// <summary>The lookup tables as replicated state, and the uploads whose last part has not arrived.</summary>
 /// <param name="domain">The domain.</param>
 /// <param name="isList">Returns whether an indicator list has a name.</param>
-public sealed class AgreedTables(DomainDescription domain, Func<string, bool> isList)
+/// <param name="changed">Receives the tables after each change and restore.</param>
+public sealed class AgreedTables(DomainDescription domain, Func<string, bool> isList, Action<ImmutableArray<LookupTable>> changed)
     : StoredState("tables", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>Searches that began before a change need the old rows. Two bounds, because a table can be tiny.</summary>
@@ -29,7 +31,18 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     private ImmutableList<LookupTable> _replaced = [];
 
     /// <summary>Gets the current tables.</summary>
-    public TableSet Current { get; private set; } = TableSet.Empty;
+    public TableSet Current
+    {
+        get;
+        private set
+        {
+            field = value;
+            changed(value.Tables);
+        }
+    } = TableSet.Empty;
+
+    /// <summary>Gets whether <c>listed_in</c> can name a table.</summary>
+    public bool AreListed { get; } = domain.Has(Feature.ListedTables);
 
     /// <inheritdoc />
     /// <remarks>The kernel would copy the whole state to find out whether it is empty.</remarks>
@@ -41,6 +54,13 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     /// <summary>Returns a table with a revision, if it is current or this core still has it. The result must not change state.</summary>
     public LookupTable? Find(string name, string revision) =>
         Current.Tables.Concat(_replaced).FirstOrDefault(table => table.Name == name && table.Revision == revision);
+
+    /// <summary>Returns the tables that <c>listed_in</c> can name in some rules: those that exist, or that they fill.</summary>
+    public IReadOnlyCollection<string> NamesFor(RuleSet rules) =>
+        AreListed ? [.. Current.All.Select(one => one.Info.Name).Union(rules.FilledTables)] : [];
+
+    /// <summary>Returns whether an indicator list cannot have a name, because it belongs to a table.</summary>
+    public bool IsTaken(string name, RuleSet rules) => Current.Find(name) is not null || NamesFor(rules).Contains(name);
 
     /// <inheritdoc cref="TablesResponse.CheckReplace"/>
     public string? CheckReplace(string name, int bytes, bool isFromRule) => LookupTable.CheckName(name)

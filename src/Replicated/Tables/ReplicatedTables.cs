@@ -11,9 +11,13 @@ internal static class ReplicatedTables
 {
     public static StateModule Create(ModuleSet state)
     {
-        var intel = state.Get<AgreedIntel>();
-        var tables = new AgreedTables(state.Domain, name => intel.Table.Find(name) is not null);
-        var handler = new TableHandler(state.Domain, tables, state.Get<Correlation>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
+        var (intel, correlation) = (state.Get<AgreedIntel>(), state.Get<Correlation>());
+        var areListed = state.Domain.Has(Feature.ListedTables);
+        var tables = new AgreedTables(
+            state.Domain, name => intel.Table.Find(name) is not null,
+            all => correlation.ChangeLists(lists => lists.Tables = areListed ? all : null));
+        if (areListed) correlation.ChangeLists(lists => lists.Tables = []);
+        var handler = new TableHandler(state.Domain, tables, correlation, state.Get<AgreedPolicy>().ActsWithoutApproval);
 
         // The tables and the uploads with their copies in checkpoints, and the versions that running searches may still read.
         var bytes = (3 * (state.Domain.Tenant.Scale(TableApi.TotalBytesMax) + tables.SpareBytes)) + tables.SpareBytes;

@@ -36,10 +36,11 @@ internal sealed class TableHandler(
     {
         var automatic = correlation.Rules.WithSources(actsWithoutApproval);
         var automaticIds = automatic.Select(rule => rule.Id).ToHashSet(StringComparer.Ordinal);
-        return ReadersOf(request.Edit.Name).Find(search => automaticIds.Contains(search.Definition.Id)) is { } reader
+        var readers = ReadersOf(request.Edit.Name).Select(search => search.Definition).Concat(TestersOf(request.Edit.Name));
+        return readers.FirstOrDefault(rule => automaticIds.Contains(rule.Id)) is { } reader
             ? Row.For("automatic") with
             {
-                Reason = $"the rule {reader.Definition.Id} depends on this table and acts without approval, so it requires an operator",
+                Reason = $"the rule {reader.Id} depends on this table and acts without approval, so it requires an operator",
             }
             : null;
     }
@@ -75,9 +76,13 @@ internal sealed class TableHandler(
 
     private List<ScheduledSearch> ReadersOf(string table) => [.. Searches.Where(search => search.Lookups.Contains(table))];
 
-    // A table that a rule still fills comes back as soon as a reader needs it.
-    private string? WhyNeeded(TableInfo table) =>
-        !Searches.Any(search => search.Schedule.Into == table.Name) && ReadersOf(table.Name) is [var reader, ..]
+    private IEnumerable<RuleDefinition> TestersOf(string table) =>
+        correlation.Rules.Rules.Where(rule => tables.AreListed && rule.Listed.Contains(table)).Select(rule => rule.Definition);
+
+    // A table that a rule still fills comes back as soon as a lookup needs it.
+    private string? WhyNeeded(TableInfo table) => TestersOf(table.Name).FirstOrDefault() is { } tester
+        ? $"the rule {tester.Id} tests the table {table.Name}; change or remove the rule first"
+        : !Searches.Any(search => search.Schedule.Into == table.Name) && ReadersOf(table.Name) is [var reader, ..]
             ? $"the rule {reader.Definition.Id} reads the table {table.Name}; change or remove the rule first"
             : null;
 

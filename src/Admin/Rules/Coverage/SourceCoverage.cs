@@ -14,6 +14,9 @@ internal sealed record RecentEvents(IReadOnlyList<EventKind> Kinds)
     /// <summary>Gets the names of the indicator lists that have entries and have not expired.</summary>
     public IReadOnlyList<string> Lists { get; init; } = [];
 
+    /// <summary>Gets the names of the tables.</summary>
+    public IReadOnlyList<string> Tables { get; init; } = [];
+
     /// <summary>Gets the settings to check. Without them, every event of a log that sends is expected.</summary>
     public IReadOnlyList<LogSetting> Settings { get; init; } = LogSettings.All;
 }
@@ -98,7 +101,7 @@ internal sealed class SourceCoverage
     {
         if (_needs.TryGetValue(id, out var known)) return known;
         var rule = _rules[id];
-        var lacksList = Massif.Query.Intel.IndicatorList.CheckKnown(rule.Lists, _recent.Lists) is not null;
+        var lacksList = Massif.Query.Intel.IndicatorList.CheckKnown(rule.Lists, _recent.Lists, _recent.Tables) is not null;
         if (lacksList || _disabled.Contains(id)) return _needs[id] = _ => false;
         var byConditions = NeedOfConditions(rule.Definition);
         // The counted rules have their own examples, and may be disabled.

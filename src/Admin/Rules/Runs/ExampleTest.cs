@@ -9,6 +9,7 @@ using Massif.Get.Processes;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Query;
 using Massif.Query.Intel;
+using Massif.Query.Tables;
 
 namespace Massif.Admin;
 
@@ -92,8 +93,9 @@ internal static class ExampleTest
         if (!RuleSet.TryCreate(chain, out var rules, out var errors, dialect: dialect)) return new(rule.Id, example, [], errors[0].Message);
         var alarms = new List<Alarm>();
         var listed = IndicatorSet.Empty.With(example.Indicators.Select(value => new Indicator(IndicatorKey.Parse(value), Indicator.Never)));
-        var lists = rules.Lists.Union(rules.Rules.SelectMany(one => one.Search?.Lists ?? []));
-        var run = new RuleRun(rules.With([.. lists.Select(name => new IndicatorList(name, listed))]), alarm =>
+        var tables = example.Tables.Select(table => LookupTable.Create(table.Name, ["key"], table.Keys.Select(key => new[] { key })));
+        var lists = rules.Rules.SelectMany(one => one.Listed).Select(name => new IndicatorList(name, listed));
+        var run = new RuleRun(rules.With([.. tables.Select(table => table.AsList()).UnionBy(lists, list => list.Name)]), alarm =>
         {
             if (alarm.Timing.IsWithdrawn) alarms.RemoveAll(raised => raised.Id == alarm.Id);
             else if ((alarm.Revision == 1 || alarm.Process?.IsWithdrawn == true) && alarm.RuleId == rule.Id) alarms.Add(alarm);

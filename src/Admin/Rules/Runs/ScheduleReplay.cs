@@ -128,7 +128,7 @@ internal sealed class ScheduleReplay(RuleSet rules, Action<Alarm, long> raised)
         {
             IsExact = IsExact,
             IsByEventTime = IsExact,
-            Lists = rules.Indicators,
+            Lists = [.. Tables.Where(_ => IsExact).Select(table => table.AsList()).UnionBy(rules.Indicators, list => list.Name)],
             Tables = missing is null ? Tables : null,
         };
         var result = rule.Search.Run(

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Events;
 using Massif.Query.Intel;
+using Massif.Query.Tables;
 
 namespace Massif.Query.Stages;
 
@@ -18,7 +19,7 @@ internal static class Comparisons
         "ends_with" => Pairs(left, right, (x, y, _) => x.Text.EndsWith(y.Text, StringComparison.Ordinal)),
         "like" => Like(left, SqlPatterns.Read(right.FixedText())),
         "matches" => Matches(left, new(right, scope)),
-        "listed_in" => Listed(left, IndicatorFinder(right.FixedText(), right.At, scope)),
+        "listed_in" => Listed(left, right.FixedText(), right.At, scope),
         ":" when SearchTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
         ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText()),
         _ => Equal(left, right, scope),
@@ -35,7 +36,7 @@ internal static class Comparisons
     {
         if (name != IndicatorList.Any && IndicatorList.CheckName(name) is { } error) throw StageScanner.Error(at, error);
         scope.Lists.Add(name);
-        var lists = scope.Context.Lists.Where(list => IndicatorList.Selects(name, list.Name)).ToList();
+        var lists = scope.Context.Lists.Where(list => list.IsSelectedBy(name)).ToList();
         var timeSlot = scope.AddInput((in view, in _) => FieldValue.OfTime(view.WindowTime), FutureTime.WindowFields, at);
         var now = scope.Context.Now ?? 0;
         return (value, row) =>
@@ -68,8 +69,19 @@ internal static class Comparisons
             || (scope.Context.IsExact && OrderComparisons.AsEpoch(x, y) == 0);
     }
 
-    private static Operand Listed(Operand left, Func<FieldValue, StageRow, (string, Indicator)?> find) =>
-        left.Passes((value, row) => find(value, row) is not null);
+    private static Operand Listed(Operand left, string name, int at, StageScope scope)
+    {
+        if (scope.Context.FindListed(name) is not ListedTable { Table: var table })
+        {
+            var find = IndicatorFinder(name, at, scope);
+            return left.Passes((value, row) => find(value, row) is not null);
+        }
+
+        scope.Tables.Add(name);
+        if (left is { Slot: { } slot, Field: { } field }) return left.Passes(new KeyMatcher(table, new(field, slot), scope, at).Has);
+        var computed = new KeyComparison("", [], kind: null);
+        return left.Passes((value, _) => computed.Find(table, value.Text, isOfWindows: false) is not null);
+    }
 
     private static Operand Matches(Operand left, StagePattern pattern) => left.Passes(pattern.IsMatch);
 

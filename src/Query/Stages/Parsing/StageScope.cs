@@ -30,6 +30,9 @@ public sealed record StageContext(long? Now = 0, long Span = 3_600)
 
     /// <summary>Gets the lookup tables; null if they are unknown, so that any column may follow a <c>lookup</c>.</summary>
     public ImmutableArray<LookupTable>? Tables { get; init; }
+
+    /// <summary>Returns the table among <see cref="Lists"/> with a name; null if there is none.</summary>
+    internal IListedTable? FindListed(string name) => Lists.FirstOrDefault(list => list.Name == name)?.Table;
 }
 
 /// <summary>A named slot. Its role tells a chart what it is: <c>time</c>, <c>group</c> or <c>value</c>.</summary>
@@ -175,6 +178,13 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Returns the same for a slot.</summary>
     public string? FieldOf(int slot) =>
         Aggregated.GetValueOrDefault(slot) ?? _inputSlots.Keys.FirstOrDefault(name => _inputSlots[name] == slot);
+
+    /// <summary>Returns the condition of a filter with the lists and tables that it reads, and notes those.</summary>
+    public Condition Bind(EventFilter filter)
+    {
+        foreach (var name in filter.Lists) (Context.FindListed(name) is null ? Lists : Tables).Add(name);
+        return (filter.Lists.Any() ? filter.With(Context.Lists) : filter).Condition;
+    }
 
     /// <summary>Returns the slot that is true for an event of Windows, and for a group that has one.</summary>
     public int WindowsSlot(int at) => _windowsSlot ??=

@@ -131,8 +131,8 @@ internal sealed partial class TransactionParser(StageScanner input, StageScope s
         var read = UserSearch.Read(text, UserSearch.RulesOf(Dialect.Decoded) with { Moment = StageTimes.MomentOf(scope.Context) });
         var filter = EventFilter.Of(read, Dialect.Decoded) ?? throw Error(at, read.Error!.Message);
         scope.CountExpressions(filter.Sources.Sum(source => source.AsSpan().Count(" matches ")), at);
-        scope.Lists.AddRange(filter.Lists);
-        return scope.TestOf((filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter).Condition, at);
+        if (!scope.Context.IsExact && filter.Tables.Any()) throw Error(at, EventFilter.NumbersNeedTables);
+        return scope.TestOf(scope.Bind(filter), at);
 
         bool IsOfEvent(string name) => scope.FindColumn(name) is null && scope.IsUnchanged(EventInputs.FullName(name));
     }

@@ -33,8 +33,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         scope.Forget(inputs, fields);
         scope.Conditions.Add(filter.Tree);
         scope.Fields.AddRange(filter.Fields);
-        scope.Lists.AddRange(filter.Lists);
-        var bound = (filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter).Condition;
+        var bound = scope.Bind(filter);
         var test = scope.TestOf(bound, start);
         if (scope.Phases is [] && scope.Steps.Count == scope.LeadingFilters.Count) scope.LeadingFilters.Add((scope.Inputs[^1].Slot, bound));
         scope.Steps.Add(row => test.Of(row).IsTrue);

@@ -57,7 +57,8 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
         if (lists is null) warnings.Add("The cores returned no indicator lists, so rules that use them count as without data.");
         var active = (lists ?? []).Where(list => list.Indicators > 0 && !(list.Expires <= since.AddDays(1)));
         events = events with { Programs = [.. programs.Select(one => one.Value)], Lists = [.. active.Select(list => list.Name)] };
-        return new(events, warnings);
+        var tables = (await client.QueryAsync(TableApi.List, Empty.Value, default))?.Tables ?? [];
+        return new(events with { Tables = [.. tables.Select(table => table.Name)] }, warnings);
     }
 
     private static async Task<RecentEvents?> FindKindsAsync(UserClient client, SearchRequest range, List<string> warnings)

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Massif.Contracts;
+using Massif.Mis.Core.Api;
 using Massif.Query.Tables;
 using Massif.Replicated.Tables;
 
@@ -19,5 +21,15 @@ internal static class TableBinder
         }
 
         return tables.ToImmutable();
+    }
+
+    /// <summary>Returns the tables that <c>listed_in</c> may test for a reader; null if this core lacks a named revision.</summary>
+    public static async Task<ImmutableArray<LookupTable>?> ChooseListedAsync(ApiCall<SearchParameters> call, ICoreReadModel model)
+    {
+        // A test can guess any key, so it would reveal what the routes of the tables deny.
+        if (call.Scope.IsRestricted || call.Scope.ReadsOnlyEvents) return ImmutableArray<LookupTable>.Empty;
+        return await model.QueryAsync(
+            state => state.Get<AgreedTables>() is { AreListed: true } agreed ? Choose(agreed, call.Request.Tables) : ImmutableArray<LookupTable>.Empty,
+            call.Cancel);
     }
 }
