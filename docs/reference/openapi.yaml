@@ -2777,6 +2777,33 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/tokens/requests/{key}:
+    get:
+      operationId: getTokenRequest
+      summary: Get the request that a token has made with an idempotency key
+      parameters:
+      - name: key
+        in: path
+        required: true
+        description: The hash of its idempotency key.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TokenRequestResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/fleet:
     get:
       operationId: getFleet
@@ -4624,6 +4651,9 @@ components:
           type: boolean
           description: Whether the range selects by when events happened, and not by arrival. Absent before feature level
             5.
+        result:
+          $ref: '#/components/schemas/CaseResult'
+          description: The result of a search with stages, whose `` is the number of its listed events.
     CaseEntry:
       type: object
       description: One decision about an incident.
@@ -4683,6 +4713,31 @@ components:
         omitted:
           type: integer
           description: How many actions have no entry because of a size limit.
+    CaseResult:
+      type: object
+      description: What a search with stages returned when it was attached. Requires feature level 5.
+      required: [columns, rows, events, more]
+      properties:
+        columns:
+          type: array
+          items:
+            type: string
+          description: The names of its columns.
+        rows:
+          type: array
+          items:
+            type: array
+            items:
+              type: string
+          description: Its first rows. A missing value is empty.
+        events:
+          type: array
+          items:
+            type: string
+          description: The IDs of the newest events behind these rows.
+        more:
+          type: boolean
+          description: Whether it had further rows.
     CaseworkResponse:
       type: object
       description: The selected cases.
@@ -5443,6 +5498,11 @@ components:
           items:
             $ref: '#/components/schemas/Approval'
           description: The signatures of further administrators. Absent if there are none.
+        notes:
+          type: object
+          additionalProperties:
+            type: string
+          description: The signed notes, such as the commit that the decision comes from. Absent if there are none.
     DescriptionResponse:
       type: object
       description: A domain description.
@@ -7093,7 +7153,7 @@ components:
           description: Their counts, in the order of the rules.
     QueryToken:
       type: object
-      description: A read-only credential for the query and MCP routes of the consoles.
+      description: A credential for the API and the MCP route of the consoles.
       required: [name, sha256, channels]
       properties:
         name:
@@ -7114,6 +7174,11 @@ components:
         alarms:
           type: boolean
           description: True if it may also read incidents, alarms, rules, proofs and what stages look up. Otherwise absent.
+        scopes:
+          type: array
+          items:
+            type: string
+          description: What it may do. If absent, it reads events and what `alarms` adds. Requires feature level 5.
     ReasonReport:
       type: object
       description: A reason and its count.
@@ -8341,6 +8406,40 @@ components:
         version:
           type: integer
           description: The number of changes so far.
+    TokenRequestRecord:
+      type: object
+      description: A request of a token that has been applied. Another decision with its key is rejected.
+      required: [token, key, request, time, decision, is_proposed]
+      properties:
+        token:
+          type: string
+          description: The name of the token.
+        key:
+          type: string
+          description: A hash of the idempotency key and the token.
+        request:
+          type: string
+          description: A hash of the request.
+        time:
+          type: integer
+          description: When it was applied, in seconds of agreed time.
+        decision:
+          type: integer
+          description: The number of its decision in the history.
+        subject:
+          type: string
+          description: The ID of the first command or incident that the decision names or creates, if any.
+        is_proposed:
+          type: boolean
+          description: Whether it has created a command that waits for a second person.
+    TokenRequestResponse:
+      type: object
+      description: What the cores know of an idempotency key.
+      required: []
+      properties:
+        found:
+          $ref: '#/components/schemas/TokenRequestRecord'
+          description: Its request. Absent if there was none in the last 24 hours.
     TokensResponse:
       type: object
       description: The query tokens of a domain.

@@ -31,6 +31,9 @@ public sealed record DecisionKindRow(string Name, Feature? Feature, PersonRole R
     /// <summary>Gets whether a console that may not sign it can propose it, for an administrator's key to approve.</summary>
     public bool IsProposable { get; init; }
 
+    /// <summary>Gets whether a token can make some decisions of the kind. Its scopes say which.</summary>
+    public bool IsForTokens { get; init; }
+
     /// <summary>Gets whether each tenant decides it for itself. Other kinds are the provider's alone.</summary>
     public bool IsPerTenant { get; init; }
 

@@ -29,10 +29,11 @@ public static class DecisionKinds
             IsForAllReaders = true,
             Reason = "only an administrator may change users",
         },
-        new(Kind.Alarms, null, Analyst, Console: true, Approvals: ["alarms"]) { FrequentRank = 3, IsPerTenant = true },
+        new(Kind.Alarms, null, Analyst, Console: true, Approvals: ["alarms"]) { FrequentRank = 3, IsPerTenant = true, IsForTokens = true },
         new(Kind.Commands, null, Analyst, Console: true, Approvals: ["commands"])
         {
             IsPerTenant = true,
+            IsForTokens = true,
             FrequentRank = 4,
             Operations =
             [
@@ -49,6 +50,7 @@ public static class DecisionKinds
         new(Kind.Intel, Feature.Intel, Analyst, Console: true, Approvals: ["intel", "contexts", "commands"])
         {
             IsPerTenant = true,
+            IsForTokens = true,
             FrequentRank = 1,
             Operations = [new(["automatic"], Operator, "a rule reacts to the list without approval")],
         },
@@ -77,9 +79,10 @@ public static class DecisionKinds
         new(Kind.Incidents, Feature.Incidents, Analyst, Console: true, Approvals: ["alarms"])
         {
             FrequentRank = 9,
+            IsForTokens = true,
             IsPerTenant = true,
         },
-        // A token reads what a viewer reads.
+        // A token has some of the rights of a user.
         new(Kind.Tokens, Feature.Tokens, Administrator, Console: false, Approvals: ["users"]) { IsPerTenant = true },
         new(Kind.Groups, Feature.Groups, Administrator, Console: false, Approvals: ["users"])
         {

@@ -343,6 +343,9 @@ public enum Feature
 
     /// <summary>A decision can carry signed notes, such as the commit that it comes from, and tuning can end at a fixed time.</summary>
     DecisionNotes,
+
+    /// <summary>Tokens have scopes, with which they triage alarms, edit lists and block addresses, once for each idempotency key.</summary>
+    TokenScopes,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -71,13 +71,9 @@ internal static class IncidentTools
         var (list, work) = await AlarmChoice.ReadAllAsync(cores, answer, cancel);
         var rules = await ActiveRules.ReadFactsAsync(caller, answer, cancel);
         var assets = await ReadAssetsAsync(caller, answer, cancel);
-        var now = TimeProvider.System.GetUtcNow();
-        var live = IncidentInfo.Join(list.Alarms, rules, assets, mergesFloods).Select(one => IncidentInfo.Of(one, work, now));
-        var evicted = list is { Dropped: > 0, Alarms: [{ Incident: not null }, ..] }
-            ? await new CaseReader(cores).ReadEvictedAsync(assets, cancel)
-            : [];
-        if (evicted is null) answer.AddGap(cores.Options.WhyUnknown("the cases whose alarms are evicted"));
-        return new([.. live.UnionBy(evicted ?? [], one => one.Incident.Id).OrderByDescending(one => one.Incident.Risk)], list, work, rules);
+        var (incidents, gap) = await IncidentListing.ReadAsync(cores, list, work, rules, assets, mergesFloods, cancel);
+        if (gap is not null) answer.AddGap(gap);
+        return new(incidents, list, work, rules);
     }
 
     private static async Task<Assets> ReadAssetsAsync(Caller caller, ToolAnswer answer, CancellationToken cancel)

@@ -62,7 +62,11 @@ public sealed class ReplicatedState : ReplicatedParts
         ReplicatedState? provider)
         : base(domain, counters, provider)
     {
-        var authorizer = Authorizer = new(domain, () => People.List, () => Groups.Current) { Provider = provider?.Authorizer };
+        var authorizer = Authorizer = new(domain, () => People.List, () => Groups.Current)
+        {
+            Provider = provider?.Authorizer,
+            Tokens = () => Get<AgreedTokens>().Current.Tokens,
+        };
         // A module can use those above it. Their order here does not affect the checkpoint.
         Add(ReplicatedHolds.Create(this, () => Get<AgreedErasures>().FindUnfinished(domain.Tenant.Number)));
         AddShared(() => ReplicatedEpochs.Create(this));
@@ -70,6 +74,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedUsers.Create(this));
         Add(ReplicatedUsers.CreateGroups(this));
         Add(ReplicatedTokens.Create(this));
+        Add(ReplicatedTokens.CreateRequests(this));
         if (provider is null)
         {
             var modules = ReplicatedLedgers.Create(
@@ -120,7 +125,8 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedTenants.Create(this, tenant => new(domain.ViewOf(tenant), rules, counters, null, null, this)));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),
-            context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time), time => Find<AgreedCreators>()?.Review(time));
+            context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time), time => Find<AgreedCreators>()?.Review(time),
+            Find<AgreedRequests>() is { } requests ? new TokenRights(authorizer, requests, Commands) : null);
     }
 
     /// <summary>Gets what knows the users of this tenant, and their rights.</summary>

@@ -4,6 +4,7 @@ using Massif.Client;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.WebConsole.Access;
+using Massif.WebConsole.Api;
 using Massif.WebConsole.Live.Pages;
 using Massif.WebConsole.Rules.Pages;
 using Massif.WebConsole.SignIn;
@@ -139,6 +140,7 @@ public sealed class ConsoleServer : IAsyncDisposable
 
         var app = builder.Build();
         app.UseMiddleware<Gate>();
+        app.Map(Gate.ApiPath, api => api.Run(app.Services.GetRequiredService<ApiServer>().ServeAsync));
         if (options.Team?.OpenId is not null) app.UseAuthentication(); // After the gate; by itself it would come first.
         var router = new TenantRouter(app.Services.GetRequiredService<TenantSites>(), options.Client.Tenant, tenants);
         app.Use(next => context => router.RouteAsync(context, next));
@@ -147,7 +149,6 @@ public sealed class ConsoleServer : IAsyncDisposable
         app.MapGet("/healthz", () => "ok\n");
         app.MapGet("/readyz", () => Results.StatusCode(app.Services.GetService<TeamParts>() is { People.Now: null } ? 503 : 200));
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
-        app.Map(Gate.QueryPath, context => app.Services.GetRequiredService<QueryRoute>().ServeAsync(context));
         if (options.Team is { } team) TeamServices.Map(app, team);
         return app;
     }
@@ -186,7 +187,9 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddSingleton(provider => new TokenAccess(
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
             options.Key?.Domain ?? options.Domain));
-        services.AddSingleton(provider => new QueryRoute(provider.GetRequiredService<TokenAccess>(), options.Time));
+        services.AddSingleton(provider => new ApiServer(
+            provider.GetRequiredService<TokenAccess>(),
+            new(options.Key, options.Home, tenant => ProposalsOf(options, tenant), options.Time)));
         McpRoute.Add(services, (cores, readsAlarms) => new(cores, options.Key?.Domain ?? options.Domain, readsAlarms)
         {
             Home = options.Home,
@@ -203,6 +206,16 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddSingleton<IEntrance>(
             provider => new LinkEntrance(signIn, provider.GetRequiredService<ConsoleAudit>(), options.Key?.Id));
         services.AddSingleton<CurrentUser>(new KeyOwner(options.Key));
+    }
+
+    /// <summary>Returns the folder that the Proposals page of a tenant shows.</summary>
+    private static ProposalFolder? ProposalsOf(ConsoleOptions options, string tenant)
+    {
+        var home = options.Team?.Directory ?? options.Home;
+        if (options.Team is not null && tenant != options.Client.Tenant) home = TeamUsers.DirectoryOf(home!, tenant);
+        return home is not null && options.Key?.Domain is { } domain && domain.FindTenant(tenant) is { } found
+            ? new(Path.Combine(home, "proposals"), domain.ViewOf(found))
+            : null;
     }
 
     private static void UseCertificate(ListenOptions listen, ServerCertificate? certificate)

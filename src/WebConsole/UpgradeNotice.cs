@@ -18,7 +18,8 @@ internal static class UpgradeNotice
             // A rollout that waits for the console comes before the upgrade.
             "/healthz" or "/readyz" => context.Response.WriteAsync("ok\n"),
             Gate.McpPath when McpRoute.CheckMethod(context) is { } refusal => refusal.SendAsync(context),
-            Gate.QueryPath or Gate.McpPath => new QueryException(Status, FeatureLevels.UpgradeRequired, error).SendAsync(context),
+            _ when Gate.IsForPrograms(context.Request.Path) =>
+                new QueryException(Status, FeatureLevels.UpgradeRequired, error).SendAsync(context),
             _ => RefusalPage.SendAsync(context, Status, "The domain needs an upgrade", error, "Then reload this page."),
         };
     }

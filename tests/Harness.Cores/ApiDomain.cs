@@ -36,7 +36,7 @@ public sealed class ApiDomain : IDisposable
 
     public X509Certificate2 Operator() => Certificate("operator", "operator");
 
-    /// <summary>Returns the certificate of the gateway of <see cref="At"/>, which has the key of the edge.</summary>
+    /// <summary>Returns the certificate of the gateway of <see cref="At(int, DomainOperator[])"/>, which has the key of the edge.</summary>
     public X509Certificate2 Gateway()
     {
         _keys["gateway1"] = _keys["edge1"];
@@ -47,13 +47,17 @@ public sealed class ApiDomain : IDisposable
     public DomainDescription With(params DomainOperator[] operators) => At(FeatureLevels.Newest, operators);
 
     /// <summary>Returns the same domain at a feature level, with operators, a gateway and a second channel.</summary>
-    public DomainDescription At(int level, params DomainOperator[] operators)
+    public DomainDescription At(int level, params DomainOperator[] operators) => At(level, ApprovalRules.None, operators);
+
+    /// <summary>The same, with approval rules.</summary>
+    public DomainDescription At(int level, ApprovalRules approvals, params DomainOperator[] operators)
     {
         var gateway = Domain.Nodes[^1] with { Index = new(5), Id = "gateway1", Role = NodeRole.Gateway };
         var payments = Domain.Channels[0] with { Name = "payments" };
         return new(Name, 1, 0, 0, 1, demo: false, [.. Domain.Nodes, gateway], [.. Domain.Channels, payments], Domain.Protocol, level)
         {
             Operators = operators,
+            Approvals = approvals,
         };
     }
 

@@ -248,6 +248,7 @@ public sealed class FakeReplica(string id, int alarmsKept = AlarmStore.CapacityD
     {
         await Silence.WaitAsync(cancel);
         Interlocked.Increment(ref _alarmQuestions);
+        if (ListsOrderedAlarms) return Order!.Query(state => state.Triage.Store.Find(id));
         lock (_store) return _store.Find(id);
     }
 

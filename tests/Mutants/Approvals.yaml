@@ -34,8 +34,8 @@
 - name: A decision without an expiry needs no approval
   patches:
     - file: src/Domain/Changes/ApprovalSignatures.cs
-      find: 'Check([proposer])'
-      replace: 'null'
+      find: ' : Check(signers)'
+      replace: ' : null'
   test: ApprovalTests.A_rule_covers_its_kind_and_the_kinds_that_could_bypass_it
   arguments: [users, people, needs_approval]
 

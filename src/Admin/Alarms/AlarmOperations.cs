@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -23,6 +24,18 @@ internal static class AlarmOperations
         await context.DecideAsync(kind, text, cancel);
         return new([.. action.Changes()]);
     }
+
+    /// <summary>Fails unless the domain knows the assignee. While nobody has a role in it, every name may be right.</summary>
+    public static async Task CheckAssigneeAsync(OperationContext context, AlarmAction action, CancellationToken cancel)
+    {
+        if (action.To is not { } name || context.View!.Operators.Any(known => known.Id == name)) return;
+        if (await context.Cores.GetPeopleAsync(cancel) is { People.Count: > 0 } people && people.Find(name) is null)
+            throw Failure.NotDone($"\"{name}\" has no role in this domain. See: massif user ls").WithCode(RejectionCodes.Invalid);
+    }
+
+    /// <summary>Returns what an ID selects of its incident. A notification can name one source of a flood, which is not all.</summary>
+    public static Incident PartOf(Incident whole, string id) =>
+        whole.Id.StartsWith(id, StringComparison.Ordinal) ? whole : IncidentInfo.SourceIn(whole, id);
 
     /// <summary>Applies an action to more alarms than one decision holds. <paramref name="applied"/> receives each part.</summary>
     public static async Task ApplyAsync(

@@ -91,7 +91,7 @@ internal static class CaseOperations
             ? await new HuntReader(reader, item, UserQuery.Parse(item.Query, new(Statistics: null))).ReadAsync(cancel)
             : (null, await reader.ReadArrivalsAsync(item, cancel));
         if (item.Event is { } id && arrivals.Count == 0)
-            throw Failure.NotDone($"Nothing was attached: the cores do not confirm an event {id}.");
+            throw Failure.NotDone($"Nothing was attached: the cores do not confirm an event {id}.").WithCode(Failure.NotFound);
         var found = item.Event is null ? item with { Count = arrivals.Count, Result = result } : new(item.Event);
         return context.Has(Feature.WholeHolds) && arrivals.Count > 0 ? found with { First = arrivals.Min(), Last = arrivals.Max() } : found;
     }

@@ -58,7 +58,7 @@ internal sealed class CaseReader(VotingClient cores)
         var dropped = stored.Dropped > 0 ? Invariant($" Old cases that only the ledger still has: {stored.Dropped:N0}.") : "";
         return ids.Count == 1 ? found[0] : throw Failure.NotDone(ids.Count == 0
             ? $"{prefix}: no such incident.{dropped} See: massif incident ls --all"
-            : $"{prefix}: several incidents have an alarm with this prefix: {string.Join(", ", ids)}");
+            : $"{prefix}: several incidents have an alarm with this prefix: {string.Join(", ", ids)}").WithCode(Failure.NotFound);
     }
 
     /// <summary>Returns the case of an incident or an alarm, by its full ID.</summary>

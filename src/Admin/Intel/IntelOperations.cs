@@ -1,3 +1,4 @@
+using System.Buffers;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
@@ -25,7 +26,8 @@ internal static class IntelOperations
     {
         var lists = (await ListAsync(context, cancel)).Lists;
         var error = IndicatorList.CheckName(name) ?? IndicatorList.CheckKnown([name], [.. lists.Select(list => list.Name)]);
-        return lists.FirstOrDefault(list => list.Name == name) ?? throw Failure.Invalid(error is null ? [] : [$"Error: {error}."]);
+        return lists.FirstOrDefault(list => list.Name == name) ?? throw Failure.Invalid(error is null ? [] : [$"Error: {error}."])
+            .WithCode(Failure.NotFound);
     }
 
     public static async Task<IndicatorSet> DownloadAsync(OperationContext context, IntelList? list, CancellationToken cancel) =>
@@ -38,6 +40,16 @@ internal static class IntelOperations
 
     public static Task RemoveAsync(OperationContext context, IntelList list, CancellationToken cancel) =>
         context.DecideAsync(IntelEdit.DecisionKind, new IntelEdit(list.Name, list.Revision).ToString(), cancel);
+
+    /// <summary>Adds and removes entries. The cores apply that to the list as it is then, so concurrent edits lose nothing.</summary>
+    public static Task EditAsync(OperationContext context, string name, IndicatorSet added, IndicatorSet removed, CancellationToken cancel)
+    {
+        var records = new ArrayBufferWriter<byte>();
+        foreach (var entry in removed.Entries) (entry with { Expires = Indicator.Removed }).Write(records);
+        foreach (var entry in added.Entries) entry.Write(records);
+        var edit = new IntelEdit(name, IntelEdit.AnyRevision, records.WrittenSpan.ToArray());
+        return context.DecideAsync(IntelEdit.DecisionKind, edit.ToString(), cancel);
+    }
 
     /// <summary>Gives a list new content. <paramref name="findRules"/> returns the active rules, or null if they are unknown.</summary>
     public static async Task<IntelUpdate> ReplaceAsync(

@@ -1,4 +1,6 @@
+using Massif.Client;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
@@ -25,19 +27,29 @@ internal sealed class OperationException(FailureKind kind, params IReadOnlyList<
     /// <summary>Gets the file of the proposal that the operation wrote.</summary>
     public string? Proposal { get; init; }
 
+    /// <summary>Gets the cause as one of <see cref="RejectionCodes"/> or <see cref="Failure.NotFound"/>; null if unknown.</summary>
+    public string? Code { get; init; }
+
     /// <summary>Gets the lines and the file of the proposal, for a caller that shows the failure and continues.</summary>
     public IEnumerable<string> LinesWithProposal => Proposal is null ? lines : [.. lines, $"Proposal: {Proposal}"];
 
     /// <summary>Returns the same failure with one more line.</summary>
-    public OperationException With(string line) => new(kind, [.. lines, line]) { Proposal = Proposal };
+    public OperationException With(string line) => new(kind, [.. lines, line]) { Proposal = Proposal, Code = Code };
+
+    /// <summary>Returns the same failure with a code.</summary>
+    public OperationException WithCode(string? code) => new(kind, lines) { Proposal = Proposal, Code = code };
 }
 
 /// <summary>Creates the failures of operations.</summary>
 internal static class Failure
 {
+    /// <summary>The code for something that the request names, and the domain lacks.</summary>
+    public const string NotFound = "not_found";
+
     public static OperationException Invalid(params IEnumerable<string> lines) => new(FailureKind.Invalid, [.. lines]);
 
-    public static OperationException NotDone(params IEnumerable<string> lines) => new(FailureKind.NotDone, [.. lines]);
+    public static OperationException NotDone(params IEnumerable<string> lines) =>
+        new(FailureKind.NotDone, [.. lines]) { Code = (lines as RejectionLines)?.Code };
 
     /// <summary>Returns the failure for the errors in a file.</summary>
     public static OperationException Of(IReadOnlyList<ConfigError> errors, FailureKind kind = FailureKind.Invalid)

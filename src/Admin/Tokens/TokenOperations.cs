@@ -25,9 +25,19 @@ internal static class TokenOperations
         var channels = context.Domain!.Channels.Select(channel => channel.Name).ToList();
         if (edit.Created?.Channels.Except(channels).FirstOrDefault() is { } unknown)
             throw Failure.Invalid($"The domain has no channel \"{unknown}\". Its channels: {string.Join(", ", channels)}.");
+        if (edit.Created?.Scopes is not null) context.Require(Feature.TokenScopes, TokenScopes.Requires);
         var errors = new ConfigErrors();
         if (TokenEdit.Parse(edit.ToString(), errors) is null) throw Failure.OfRequest(errors);
         await context.DecideAsync(DecisionKind.Tokens, edit.ToString(), cancel);
+    }
+
+    /// <summary>Returns a token with scopes. It stores none that earlier feature levels can express without them.</summary>
+    public static QueryToken WithScopes(QueryToken token, IReadOnlyList<string> scopes)
+    {
+        if (scopes.FirstOrDefault(scope => !TokenScopes.IsValid(scope)) is { } unknown)
+            throw Failure.Invalid($"\"{unknown}\" is not a scope. Allowed: {TokenScopes.Allowed}.");
+        string[] all = [.. scopes.Union(token.Alarms == true ? token.GrantedScopes() : []).Order(StringComparer.Ordinal)];
+        return scopes.Count == 0 || all is [TokenScopes.EventsRead] ? token : token with { Alarms = null, Scopes = all };
     }
 
     /// <summary>Reads a lifetime or a future time, to the second.</summary>

@@ -149,25 +149,22 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         var text = TextOption();
         var command = new Command(name, description) { choice.Ids };
         foreach (var option in options.Concat(choice.Limits)) command.Add(option);
+        var json = new Option<bool>("--json") { Description = $"Print one JSON object per {choice.Name}." };
         command.Add(text);
+        command.Add(json);
         command.Add(Confirmation.DryRunOption());
         return command.Bind(async (parse, session, cancel) =>
         {
             var action = make(parse, session) with { Text = parse.GetValue(text) };
-            if (action.To is { } name && !await IsKnownAsync(session, name, cancel))
-                throw Failure.NotDone($"\"{name}\" has no role in this domain. See: massif user ls");
-            var alarms = await choice.FindAsync(parse, session.Cores, action.Verb, session.Say, cancel) ?? throw Failure.NotDone();
+            await AlarmOperations.CheckAssigneeAsync(session, action, cancel);
+            var (named, alarms) = await choice.FindAsync(parse, session.Cores, action.Verb, session.Say, cancel) ?? throw Failure.NotDone();
             if (session.IsDryRun && alarms.Count > AlarmAction.AlarmsMax)
                 session.Say($"This applies to {alarms.Count} alarms. Only the first {AlarmAction.AlarmsMax} are listed.");
-            Action<ChangeResult>? print = session.Print;
+            Action<ChangeResult>? print = parse.GetValue(json) ? null : session.Print;
             if (action.Verb == AlarmVerb.Comment && alarms.Count > 1) print = null; // Each line would repeat the note.
             await AlarmOperations.ApplyAsync(session, action, alarms, print, cancel);
-            if (alarms.Count > 1) session.Show($"{alarms.Count} alarms {action.Did}");
+            if (parse.GetValue(json)) Output.PrintEach(parse, named.Select(id => ActionResult.Of(action.Verb, id)));
+            else if (alarms.Count > 1) session.Show($"{alarms.Count} alarms {action.Did}");
         });
     }
-
-    /// <summary>Returns whether the domain knows a person or an operator. While nobody has a role in it, every name may be right.</summary>
-    private static async Task<bool> IsKnownAsync(DomainSession session, string name, CancellationToken cancel) =>
-        session.View!.Operators.Any(known => known.Id == name)
-        || await session.Cores.GetPeopleAsync(cancel) is not { People.Count: > 0 } people || people.Find(name) is not null;
 }

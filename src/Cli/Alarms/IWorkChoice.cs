@@ -4,6 +4,9 @@ using Massif.Contracts;
 
 namespace Massif.Cli;
 
+/// <summary>The whole IDs of what a command line names, and of the alarms that this selects.</summary>
+internal sealed record ChosenAlarms(IEnumerable<string> Named, IReadOnlyList<string> Alarms);
+
 /// <summary>What a command line names to work with alarms: alarms themselves, or incidents.</summary>
 internal interface IWorkChoice
 {
@@ -25,7 +28,7 @@ internal interface IWorkChoice
     /// <param name="verb">What will be done with them.</param>
     /// <param name="say">Takes what people have to know.</param>
     /// <param name="cancel">Ends the questions.</param>
-    Task<IReadOnlyList<string>?> FindAsync(
+    Task<ChosenAlarms?> FindAsync(
         ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel);
 }
 
@@ -45,7 +48,9 @@ internal sealed class AlarmIds : IWorkChoice
     public IReadOnlyList<Option> Limits => [];
 
     /// <inheritdoc />
-    public async Task<IReadOnlyList<string>?> FindAsync(
+    public async Task<ChosenAlarms?> FindAsync(
         ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel) =>
-        (await AlarmChoice.FindAsync(client, parse.GetValue(Ids)!, say, cancel))?.Select(alarm => alarm.Id).ToList();
+        (await AlarmChoice.FindAsync(client, parse.GetValue(Ids)!, say, cancel))?.Select(alarm => alarm.Id).ToList() is { } ids
+            ? new(ids, ids)
+            : null;
 }

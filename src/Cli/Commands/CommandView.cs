@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -22,8 +21,7 @@ internal sealed class CommandView(IReadOnlySet<string> connected)
     }
 
     /// <summary>Returns the state of a command in one word.</summary>
-    public static string WordOf(CommandRecord command) =>
-        command.IsNeverConfirmed ? Unconfirmed : IsLifting(command) ? Lifting : YamlMap.Word(command.State);
+    public static string WordOf(CommandRecord command) => BlockEnforcement.WordOf(command);
 
     /// <summary>Returns the state of a command at an edge in one word.</summary>
     public static string WordOf(CommandPlace place) =>
@@ -45,21 +43,5 @@ internal sealed class CommandView(IReadOnlySet<string> connected)
             : BlockEnforcement.Describe(place.State) + (place.Detail is null ? "" : $": {ChangeWording.Of(place.Cause, place.Detail)}");
 
     /// <summary>Returns the record of a command as JSON, with the enforcement of a block in additional fields.</summary>
-    public string ToJson(CommandRecord command)
-    {
-        var bytes = command.ToJson();
-        if (EnforcementOf(command) is not { } block) return System.Text.Encoding.UTF8.GetString(bytes);
-        var json = JsonNode.Parse(bytes)!;
-        json["enforcement"] = BlockEnforcement.NameOf(block.State);
-        foreach (var (place, node) in command.Edges.Zip(json["edges"]!.AsArray()))
-        {
-            if (block.At(place.Id) is not { } edge) continue;
-            node!["enforcement"] = BlockEnforcement.NameOf(edge.State);
-            node["enforcement_detail"] = edge.Detail;
-        }
-
-        return json.ToJsonString(Output.Relaxed);
-    }
-
-    private static bool IsLifting(CommandRecord command) => command.IsNotLiftedAt(TimeProvider.System.GetUtcNow());
+    public string ToJson(CommandRecord command) => BlockEnforcement.ToJson(command, connected);
 }

@@ -36,7 +36,7 @@ internal static class CaseCommands
                 Text = parse.GetValue(text),
             };
             var id = await CaseOperations.CreateAsync(session, wanted, cancel);
-            if (parse.GetValue(json)) Output.PrintJson(parse, new { id });
+            if (parse.GetValue(json)) Output.PrintEach(parse, [new ActionResult(IncidentEdit.Create, ActionResult.Applied, id)]);
             else session.Show($"Opened the incident {id}");
         }).WithExamples(
             "massif incident create --title \"Laptop reported stolen\" --severity high",
@@ -62,11 +62,15 @@ internal static class CaseCommands
         var (events, search) = AddItems(command);
         command.Add(since);
         command.Add(until);
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
+        command.Add(json);
         return Bind(command, async (parse, session, known, edit, cancel) =>
         {
             var first = DateTimeOffset.UnixEpoch.AddTicks((await known.FindAsync(edit.Incident, cancel)).Incident.First / 100);
             var items = ItemsOf(parse, events, search, (parse.GetValue(since), parse.GetValue(until)), first.AddHours(-1));
-            session.Print(await CaseOperations.ApplyAsync(session, edit with { Attachments = items }, cancel));
+            var result = await CaseOperations.ApplyAsync(session, edit with { Attachments = items }, cancel);
+            if (parse.GetValue(json)) Output.PrintEach(parse, [new ActionResult(edit.Do, ActionResult.Applied, edit.Incident)]);
+            else session.Print(result);
         }).WithExamples(
             "massif incident attach 1db601c0 --event edge1/1/42/0", "massif incident attach 1db601c0 --search host.name:web-1 --since 2h");
     }

@@ -185,14 +185,9 @@ internal sealed record KnownIncidents(
             say(e.Message); // This must not hide incidents.
         }
 
-        var now = TimeProvider.System.GetUtcNow();
-        var incidents = IncidentInfo.Join(list.Alarms, rules, assets, mergesFloods).Select(one => IncidentInfo.Of(one, work, now));
-        var evicted = list is { Dropped: > 0, Alarms: [{ Incident: not null }, ..] }
-            ? await new CaseReader(client).ReadEvictedAsync(assets, cancel)
-            : [];
-        if (evicted is null) say(client.Options.WhyUnknown("the cases whose alarms are evicted"));
-        var all = incidents.UnionBy(evicted ?? [], one => one.Incident.Id).OrderByDescending(one => one.Incident.Risk);
-        return new([.. all], assets, work, rules, client);
+        var (incidents, gap) = await IncidentListing.ReadAsync(client, list, work, rules, assets, mergesFloods, cancel);
+        if (gap is not null) say(gap);
+        return new(incidents, assets, work, rules, client);
     }
 
     public async Task<IncidentInfo> FindAsync(string id, CancellationToken cancel)

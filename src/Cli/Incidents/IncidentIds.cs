@@ -36,7 +36,7 @@ internal sealed class IncidentIds : IWorkChoice
     }
 
     /// <inheritdoc />
-    public async Task<IReadOnlyList<string>?> FindAsync(
+    public async Task<ChosenAlarms?> FindAsync(
         ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel)
     {
         var asked = client.GetAlarmWorkAsync(null, cancel);
@@ -52,22 +52,22 @@ internal sealed class IncidentIds : IWorkChoice
         var (all, found) = (IncidentInfo.Join(list.Alarms, RuleFacts.None, Assets.None), new List<Incident>());
         foreach (var id in parse.GetValue(Ids)!)
         {
-            // A notification can name one source of a flood, so only the flood's own ID selects all its sources.
             var whole = await new CaseReader(client).FindAsync(all, id, cancel);
-            found.Add(whole.Id.StartsWith(id, StringComparison.Ordinal) ? whole : IncidentInfo.SourceIn(whole, id));
+            found.Add(AlarmOperations.PartOf(whole, id));
             if (found[^1] == whole && IncidentInfo.SourceIn(whole, whole.Alarms[0].Id) != whole)
                 say($"This applies to a whole flood: {Output.Printable(whole.Title)}");
         }
 
         var now = TimeProvider.System.GetUtcNow();
         var alarms = found.SelectMany(one => IncidentInfo.AlarmsFor(verb, one, work, now)).Distinct().ToList();
-        if (parse.GetValue(_before) is not { } before) return alarms;
+        var chosen = new ChosenAlarms(found.Select(one => one.Id).Distinct(), alarms);
+        if (parse.GetValue(_before) is not { } before) return chosen;
 
         var end = (before - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         var later = found.SelectMany(one => one.Alarms).Where(alarm => alarm.Last >= end).Select(alarm => alarm.Id).ToHashSet();
         if (alarms.RemoveAll(later.Contains) is > 0 and var left)
             say($"Skipped because of events since {Rfc3339.ToString(end)[..19]}Z: {left} {(left == 1 ? "alarm" : "alarms")}");
-        return alarms.Count > 0 ? alarms : null;
+        return alarms.Count > 0 ? chosen : null;
     }
 
     private static Argument<string[]> MakeIds()

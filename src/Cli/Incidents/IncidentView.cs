@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Client;
@@ -119,37 +118,9 @@ internal static partial class IncidentView
         IncidentCase? whole = null,
         IReadOnlyDictionary<string, AlarmLines>? lines = null)
     {
-        var assets = known.Assets;
-        foreach (var (incident, state, assignees) in incidents)
-        {
-            Output.PrintJson(parse, new
-            {
-                id = incident.Id,
-                tenant = TenantOption.IsAll(parse) ? known.Tenant : null,
-                title = incident.Title,
-                severity = Word(incident.Severity),
-                risk = incident.Risk,
-                state = Output.StateOf(known.Work, state),
-                assignees,
-                first = Time(incident.First),
-                last = Time(incident.Last),
-                count = incident.Count,
-                techniques = incident.Alarms.SelectMany(alarm => alarm.Techniques).Distinct().Order(StringComparer.Ordinal),
-                entities = incident.Entities.Select(entity => Describe(entity, assets.Find(entity))),
-                alarms = incident.Alarms.Select(alarm => Describe(alarm, known.Work, lines?.GetValueOrDefault(alarm.Id))),
-                links = whole is null ? null : incident.Links().Select(Describe),
-                owner = whole?.File.Owner,
-                notes = whole?.Actions().Where(one => one.Text is not null)
-                    .Select(one => new { time = one.Time.UtcDateTime, by = one.By, text = one.Text }),
-                actions = whole?.Actions().Select(one =>
-                    new { time = one.Time.UtcDateTime, by = one.By, did = ChangeWording.Of(one.Action), ledger = one.Ledger }),
-                attachments = whole?.Attachments.Select(one => JsonSerializer.SerializeToElement(one.Item, ApiJson.Options)),
-                blocks = whole?.Blocks.Select(one => Describe(one.Command, one.State)),
-                records = whole?.Records.Select(one => new { id = one.Id, state = YamlMap.Word(one.State), until = one.Until.UtcDateTime }),
-                evicted_alarms = whole?.Evicted.Select(one => one.Id),
-                warnings = whole?.Warnings,
-            });
-        }
+        var tenant = TenantOption.IsAll(parse) ? known.Tenant : null;
+        foreach (var info in incidents)
+            Output.PrintRaw(parse, ApiJson.Write(IncidentRecord.Of(info, known.Work, known.Assets, whole, lines) with { Tenant = tenant }));
     }
 
     private static void PrintStory(TextWriter output, Incident incident, IReadOnlyDictionary<string, AlarmLines> lines)
@@ -165,40 +136,6 @@ internal static partial class IncidentView
 
         if (incident.Alarms.Count > lines.Count) output.WriteLine($"  and {Text(incident.Alarms.Count - lines.Count)} more, listed below");
     }
-
-    private static object Describe(CommandRecord one, string detail) =>
-        new { id = one.Id, action = YamlMap.Word(one.Action), target = one.Target, state = CommandView.WordOf(one), detail };
-
-    private static object Describe(EntityLink link) => link.Last == 0
-        ? new { name = link.Name, address = link.Address, source = link.Source }
-        : new { name = link.Name, address = link.Address, source = link.Source, first = Time(link.First), last = Time(link.Last) };
-
-    private static object Describe(AlarmKeyField entity, Asset? asset) => new
-    {
-        field = entity.Field,
-        value = entity.Value,
-        asset = asset?.Name,
-        worth = asset?.Worth,
-        owner = asset is { Owner.Length: > 0 } ? asset.Owner : null,
-    };
-
-    private static object Describe(IncidentAlarm alarm, AlarmWork work, AlarmLines? lines) => new
-    {
-        id = alarm.Id,
-        rule = alarm.Rule,
-        title = alarm.Title,
-        severity = Word(alarm.Severity),
-        key = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
-        first = Time(alarm.First),
-        last = Time(alarm.Last),
-        late_seconds = alarm.Timing.LateSeconds > 0 ? alarm.Timing.LateSeconds : default(long?),
-        withdrawn = TimingWording.WordOf(alarm.Timing.Withdrawal),
-        count = alarm.Count,
-        target = alarm.Target is var (name, value) ? new { field = name, value } : null,
-        verdict = work.Triage.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,
-        lines = lines?.Lines.Select(line => new { id = line.Id, time = line.Time, text = line.Text }),
-        lines_note = lines?.Note,
-    };
 
     private static IEnumerable<string> Next(IncidentInfo info, string tenant)
     {

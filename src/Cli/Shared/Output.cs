@@ -34,7 +34,7 @@ internal static class Output
         .Select(replica => $"{replica.Id}: {Word(replica.State)}: {Printable(replica.Note ?? "")}");
 
     /// <summary>Returns the name of a triage state, or "unknown" if the cores did not report it.</summary>
-    public static string StateOf(AlarmWork work, AlarmState state) => work.Answered ? YamlMap.Word(state) : "unknown";
+    public static string StateOf(AlarmWork work, AlarmState state) => work.WordOf(state);
 
     /// <summary>Returns the colour of a state or a severity; null if it needs no attention.</summary>
     public static Color? ColourOf(string word) => word switch

@@ -5,12 +5,12 @@ using Massif.Contracts;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif token</c>: the credentials with which programs query through a console.</summary>
+/// <summary><c>massif token</c>: the credentials with which programs read and act through a console.</summary>
 internal static class TokenCommand
 {
     public static Command Create() => new Command(
         "token",
-        "Manage the read-only tokens with which scripts, Grafana and assistants query a console (docs/detect/query-api.md). " +
+        "Manage the tokens with which scripts, playbooks, Grafana and assistants use the API of a console (docs/detect/query-api.md). " +
         "Changes require the role admin, and a token ends when its creator loses that role.")
     {
         Add(), List(), Revoke(),
@@ -34,9 +34,15 @@ internal static class TokenCommand
             Description = "Also allow lookups in tables, assets and indicator lists, and let an assistant read incidents with their " +
                 "notes, alarms, rules and proofs at /mcp. Default: only events.",
         };
+        var scopes = new Option<string[]>("--scope")
+        {
+            Description = $"What the token may do: {TokenScopes.Allowed}. Repeatable. Writing includes reading. Default: events:read.",
+            HelpName = "SCOPE",
+        };
+        scopes.CompletionSources.Add([.. TokenScopes.All]);
         var command = new Command("create", "Create a token and print its secret, once. The cores store only a hash.")
         {
-            name, channels, alarms, expires, json,
+            name, scopes, channels, alarms, expires, json,
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -46,6 +52,7 @@ internal static class TokenCommand
                 Expires = parse.GetValue(expires) is { } text ? TokenOperations.ParseExpiry(text, DateTimeOffset.UtcNow) : null,
                 Alarms = parse.GetValue(alarms) ? true : null,
             };
+            token = TokenOperations.WithScopes(token, parse.GetValue(scopes) ?? []);
             try
             {
                 await TokenOperations.ChangeAsync(session, new(token.Name, token), cancel);
@@ -66,14 +73,18 @@ internal static class TokenCommand
                     token = secret,
                     channels = token.Channels,
                     expires = token.Expires?.UtcDateTime,
-                    alarms = token.Alarms == true,
+                    alarms = token.Has(TokenScopes.AlarmsRead),
+                    scopes = token.GrantedScopes(),
                 };
                 if (parse.GetValue(json)) Output.PrintJson(parse, created);
                 else session.Show(secret);
                 session.Say($"Token {token.Name} {state}. Store its secret: it cannot be shown again.");
             }
         });
-        return command.WithExamples("massif token create grafana --expires 90d", "massif token create billing --channel events --json");
+        return command.WithExamples(
+            "massif token create grafana --expires 90d",
+            "massif token create billing --channel events --json",
+            "massif token create soar --scope alarms:write --scope lists:write:attackers --scope blocks:propose");
     }
 
     private static Command List()
@@ -84,16 +95,16 @@ internal static class TokenCommand
         {
             var tokens = await TokenOperations.ReadAsync(session, cancel);
             var creators = await TokenCreators.ReadAsync(session, TokenKind.Query, cancel);
-            var table = new TextTable("NAME", "CHANNELS", "EXPIRES", "READS", "CREATOR");
+            var table = new TextTable("NAME", "CHANNELS", "EXPIRES", "SCOPES", "CREATOR");
             foreach (var token in tokens)
             {
                 var (name, channels, expires) = (token.Name, token.Channels, token.Expires?.UtcDateTime);
                 var expired = token.IsExpiredAt(DateTimeOffset.UtcNow);
                 var end = expires?.ToString("u", CultureInfo.InvariantCulture) ?? "never";
-                var (alarms, scope) = (token.Alarms == true, channels.Count == 0 ? "all" : string.Join(' ', channels));
-                var creator = creators.GetValueOrDefault(name);
-                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired, alarms, creator });
-                else table.Row(name, scope, expired ? $"{end} (expired)" : end, alarms ? "events, alarms" : "events", creator ?? "unknown");
+                var (alarms, scope) = (token.Has(TokenScopes.AlarmsRead), channels.Count == 0 ? "all" : string.Join(' ', channels));
+                var (creator, scopes) = (creators.GetValueOrDefault(name), token.GrantedScopes());
+                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired, alarms, scopes, creator });
+                else table.Row(name, scope, expired ? $"{end} (expired)" : end, string.Join(' ', scopes), creator ?? "unknown");
             }
 
             if (parse.GetValue(json)) return;

@@ -29,6 +29,9 @@ public sealed record AlarmWork
     /// <summary>Gets the number of the last change up to which everything is known; negative if all has to be asked again.</summary>
     internal long Change { get; init; }
 
+    /// <summary>Returns the word for a state, or <c>unknown</c> if too few cores have answered.</summary>
+    public string WordOf(AlarmState state) => Answered ? Configuration.YamlMap.Word(state) : "unknown";
+
     /// <summary>Returns the state of an alarm.</summary>
     public AlarmState StateOf(string alarm, DateTimeOffset now) => Triage.GetValueOrDefault(alarm)?.StateAt(now) ?? AlarmState.Open;
 }

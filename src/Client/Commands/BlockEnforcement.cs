@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.Json.Nodes;
 using Massif.Configuration;
 using Massif.Contracts;
 
@@ -101,6 +103,29 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
         : command.IsNotLiftedAt(TimeProvider.System.GetUtcNow()) ? $"{Describe(command.State)}, but may still be in effect"
         : command.State == CommandStage.Active && Of(command, connected) is { } block ? $"active, {block.Summary}"
         : Describe(command.State);
+
+    /// <summary>Returns the record of a command as JSON, with the enforcement of a block in additional fields.</summary>
+    public static string ToJson(CommandRecord command, IReadOnlySet<string> connected)
+    {
+        var bytes = command.ToJson();
+        if (Of(command, connected) is not { } block) return Encoding.UTF8.GetString(bytes);
+        var json = JsonNode.Parse(bytes)!;
+        json["enforcement"] = NameOf(block.State);
+        foreach (var (place, node) in command.Edges.Zip(json["edges"]!.AsArray()))
+        {
+            if (block.At(place.Id) is not { } edge) continue;
+            node!["enforcement"] = NameOf(edge.State);
+            node["enforcement_detail"] = edge.Detail;
+        }
+
+        return json.ToJsonString(ApiJson.Options);
+    }
+
+    /// <summary>Returns the state of a command in one word.</summary>
+    public static string WordOf(CommandRecord command) =>
+        command.IsNeverConfirmed ? "unconfirmed"
+        : command.IsNotLiftedAt(TimeProvider.System.GetUtcNow()) ? "lifting"
+        : YamlMap.Word(command.State);
 
     /// <summary>Returns the enforcement at an edge; null if the block has ended there or was never sent there.</summary>
     public EdgeEnforcement? At(string edge) => Edges.FirstOrDefault(one => one.Edge == edge);

@@ -8,7 +8,7 @@ namespace Massif.Client;
 /// <summary>Signs decisions, submits them to all cores, and waits until f + 1 cores confirm the outcome.</summary>
 public static class DecisionMaker
 {
-    private const int PollsPerSubmission = 10;
+    private const int PollsPerSubmission = 10, QuickPolls = 10;
 
     /// <summary>Makes a decision. Returns why it is not confirmed, one line each; empty if it took effect.</summary>
     /// <param name="client">The cores.</param>
@@ -77,14 +77,17 @@ public static class DecisionMaker
             var rejections = Submissions.Rejections(counted, domain);
             var isFinal = rejections.Count > 0 && Submissions.IsFinal(answers, wasRejected, domain);
             var polls = isFinal || answers.Any(answer => answer.Code == RejectionCodes.Busy) ? 1 : PollsPerSubmission;
-            for (var poll = 0; poll < polls; poll++)
+            var quick = polls > 1 && rejections.Count == 0 ? QuickPolls : 0;
+            for (var poll = 0; poll < quick + polls; poll++)
             {
-                await Submissions.PauseAsync(cancel);
+                await (poll < quick ? Submissions.PauseBrieflyAsync(poll, cancel) : Submissions.PauseAsync(cancel));
                 if (await client.GetReceiptAsync(decision, cancel) is not { } receipt) continue;
                 if (receipt.Applied) return [];
                 // The receipt has only a code. The cores explain it when they see the decision again.
                 var explained = (await client.DecideAsync(decision.ToBytes(), cancel)).Where(answer => answer.Code == receipt.Code);
-                return Submissions.Rejections(explained, domain) is [_, ..] lines ? lines : [$"The cores rejected it: {receipt.Code}."];
+                return Submissions.Rejections(explained, domain) is [_, ..] lines
+                    ? lines
+                    : new RejectionLines([$"The cores rejected it: {receipt.Code}."], receipt.Code);
             }
 
             if (isFinal) return Submissions.Rejected(rejections, answers);

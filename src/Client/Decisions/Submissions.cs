@@ -11,9 +11,15 @@ internal static class Submissions
     /// <summary>Waits between two polls, for a random time, so that concurrent clients spread out.</summary>
     public static Task PauseAsync(CancellationToken cancel) => Task.Delay(Random.Shared.Next(50, 150), cancel);
 
+    /// <summary>Waits before one of the first polls. An idle domain orders a decision within milliseconds.</summary>
+    public static Task PauseBrieflyAsync(int poll, CancellationToken cancel) => Task.Delay(5 + (3 * poll), cancel);
+
     /// <summary>Returns the reasons if more than f cores rejected the decision; otherwise nothing.</summary>
     public static IReadOnlyList<string> Rejections(IEnumerable<PostAnswer> answers, DomainDescription domain) =>
-        answers.Where(answer => answer.Refused).ToList() is var refused && refused.Count > domain.Quorums.Faults ? Lines(refused) : [];
+        answers.Where(answer => answer.Refused).ToList() is var refused && refused.Count > domain.Quorums.Faults
+            ? new RejectionLines(
+                Lines(refused), new Votes(domain.Quorums.Faults).Identical(refused.Select(one => one.Code)).FirstOrDefault())
+            : [];
 
     /// <summary>Returns whether the client can stop waiting after rejections. A correct core that accepted it gets it ordered.</summary>
     /// <param name="answers">The responses to the latest submission.</param>

@@ -7,7 +7,7 @@ namespace Massif.Contracts;
 
 /// <summary>A decision that creates, changes or removes an indicator list.</summary>
 /// <param name="Name">The list.</param>
-/// <param name="Replaces">The revision that the list must have; empty if it must not exist.</param>
+/// <param name="Replaces">The revision that the list must have; empty if it must not exist, or <see cref="AnyRevision"/>.</param>
 /// <param name="Records">The entries to add, replace and remove, in their binary form. Null removes the list.</param>
 /// <param name="Expires">When the whole list expires; null for never.</param>
 /// <param name="More">Whether further decisions of the same update follow.</param>
@@ -15,6 +15,9 @@ public sealed record IntelEdit(string Name, string Replaces, byte[]? Records = n
 {
     /// <summary>The kind of the decision.</summary>
     public const string DecisionKind = Domain.DecisionKind.Intel;
+
+    /// <summary>Edits the entries of a list whatever its revision, and keeps its expiry. Requires feature level 5.</summary>
+    public const string AnyRevision = "*";
 
     /// <summary>The maximum number of lists.</summary>
     public const int ListsMax = 32;

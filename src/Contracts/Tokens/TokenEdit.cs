@@ -15,13 +15,16 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
     /// <param name="text">The text.</param>
     /// <param name="errors">Takes the errors.</param>
     /// <param name="knowsAlarms">Whether the domain has <see cref="Feature.AlarmTokens"/>.</param>
-    public static TokenEdit? Parse(string text, ConfigErrors errors, bool knowsAlarms = true)
+    /// <param name="knowsScopes">Whether it has <see cref="Feature.TokenScopes"/>.</param>
+    public static TokenEdit? Parse(string text, ConfigErrors errors, bool knowsAlarms = true, bool knowsScopes = true)
     {
         var before = errors.Count;
         if (YamlDocument.Parse(DecisionKind.Tokens, text, errors) is not { } map) return null;
         var revokes = map.Has("revoke");
         var name = map.Text(revokes ? "revoke" : "create", pattern: Person.Form(), allowed: Person.NameForm);
         var edit = new TokenEdit(name, revokes ? null : Read(name, map, knowsAlarms));
+        if (knowsScopes && edit.Created is { Alarms: null } token && map.Has("scopes"))
+            edit = edit with { Created = token with { Scopes = ReadScopes(map, token) } };
         map.End();
         return errors.Count == before ? edit : null;
     }
@@ -29,6 +32,7 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
     /// <summary>Returns the change for the history.</summary>
     public Change Describe() => Created is { } token
         ? Change.Of("token.created", ("name", Name), ("channels", token.Channels), ("expires", token.Expires), ("alarms", token.Alarms))
+            .With(("scopes", token.Scopes))
         : Change.Of("token.revoked", ("name", Name));
 
     /// <summary>Returns the text of the decision.</summary>
@@ -36,7 +40,22 @@ public sealed record TokenEdit(string Name, QueryToken? Created = null)
         ? $"create: {ApiJson.Write(Name)}\nsha256: \"{token.Sha256}\"\nchannels: {ApiJson.Write(token.Channels)}\n"
             + (token.Expires is { } end ? $"expires: \"{end.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}\"\n" : "")
             + (token.Alarms == true ? "alarms: true\n" : "")
+            + (token.Scopes is { } scopes ? $"scopes: {ApiJson.Write(scopes)}\n" : "")
         : $"revoke: {ApiJson.Write(Name)}\n";
+
+    private static List<string> ReadScopes(YamlMap map, QueryToken token)
+    {
+        var scopes = new List<string>();
+        foreach (var item in map.List("scopes", 1, TokenScopes.Max))
+        {
+            if (item is YamlScalar { Text: var scope } && TokenScopes.IsValid(scope)) scopes.Add(scope);
+            else map.Error(item, "is not a scope", TokenScopes.Allowed);
+        }
+
+        if (token.Channels.Count > 0 && scopes.Except([TokenScopes.EventsRead, TokenScopes.AlarmsRead]).Any())
+            map.Error("scopes", TokenScopes.NeedsAllChannels);
+        return scopes;
+    }
 
     private static QueryToken Read(string name, YamlMap map, bool knowsAlarms)
     {

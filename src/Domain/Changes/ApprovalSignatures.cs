@@ -36,13 +36,15 @@ public static class ApprovalSignatures
     {
         // Older releases know no rule for a later kind, and all cores must vote alike.
         var rule = DecisionKinds.Find(decision.Kind)?.IsAt(domain.FeatureLevel) is false ? null : domain.Approvals.For(decision.Kind);
+        // An administrator whose console signs for a token has approved nothing.
+        List<DomainOperator> signers = decision.IsOfToken() ? [] : [proposer];
         if (decision.Expires is not { } expires)
-            return decision.Approvals.Count > 0 ? new(RejectionCodes.Malformed, "only a proposal can have approvals") : Check([proposer]);
+            return decision.Approvals.Count > 0 ? new(RejectionCodes.Malformed, "only a proposal can have approvals") : Check(signers);
         rule ??= ConsoleRule(domain, decision.Kind, proposer.Id);
         if (rule is null) return new(RejectionCodes.Unsupported, "it is a proposal, and the domain has no approval rule for its kind");
         if (expires - decision.Time > TimeSpan.FromHours(domain.Approvals.ValidHours))
             return new(RejectionCodes.Invalid, Invariant($"a proposal can be valid for at most {domain.Approvals.ValidHours} hours"));
-        var (signers, digest) = (new List<DomainOperator> { proposer }, decision.Digest.ToString());
+        var digest = decision.Digest.ToString();
         foreach (var (id, signature) in decision.Approvals)
         {
             if (domain.Operators.FirstOrDefault(known => known.Id == id) is not { Role: OperatorRole.Admin } admin)

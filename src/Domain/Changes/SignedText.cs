@@ -209,7 +209,7 @@ public sealed record SignedText(
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a holder of the ledger, which cannot sign decisions");
         if (signer.Role == OperatorRole.Console && PersonName is null)
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which can sign only on behalf of a user");
-        if (signer.Role != OperatorRole.Console && PersonName is not null)
+        if (signer.Role != OperatorRole.Console && PersonName is not null && !TokenSigner.IsAllowed(domain, this, signer))
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is not a console");
         if (!Notes.IsEmpty && !domain.Has(Feature.DecisionNotes))
             return new(RejectionCodes.Unsupported, Feature.DecisionNotes.UpgradeMessage("it requires"));

@@ -31,8 +31,6 @@ internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, 
 internal sealed class ApiRouter(
     IEndpointRouteBuilder web, ICoreReadModel model, DomainTrust trust, CoreApiLimits limits, Action<string> refused)
 {
-    private static readonly ApiEndpoint[] Lookups = [TableApi.List, TableApi.Rows, AssetApi.Get, IntelApi.Entries, IntelApi.Lookup];
-
     private readonly List<ApiEndpoint> _endpoints = [];
     private readonly ConcurrentDictionary<ApiEndpoint, Func<HttpContext, ReadScope, CancellationToken, Task>> _handlers = [];
 
@@ -152,14 +150,15 @@ internal sealed class ApiRouter(
     private static string? TextOf(HttpRequest request, string name) =>
         request.RouteValues[name] as string ?? (request.Query.TryGetValue(name, out var text) ? text.ToString() : null);
 
-    /// <summary>Returns the limits of a user or a valid token; null if there is neither.</summary>
-    private static (IReadOnlyList<string> Channels, bool ReadsOnlyEvents)? LimitsOf(ReplicatedState state, string? client, string name)
+    /// <summary>Returns the limits of a user or a valid token, and why a token is denied; null if there is neither.</summary>
+    private static (IReadOnlyList<string> Channels, bool ReadsOnlyEvents, string? Denial)? LimitsOf(
+        ReplicatedState state, string? client, string name, ApiEndpoint endpoint, IQueryCollection query)
     {
-        if (state.Authorizer.FindUser(client, name) is { } user) return (user.Channels, false);
+        if (state.Authorizer.FindUser(client, name) is { } user) return (user.Channels, false, null);
         return state.Authorizer.OwnNameOf(client, name) is { } own
             && state.Get<AgreedTokens>().FindValid(own, TimeProvider.System.GetUtcNow()) is { } token
             && !state.Get<AgreedCreators>().IsEnding(token.Name)
-                ? (token.Channels, token.Alarms != true)
+                ? (token.Channels, !token.Has(TokenScopes.ListsRead), TokenReads.Check(state, token, endpoint, query))
                 : null;
     }
 
@@ -205,10 +204,11 @@ internal sealed class ApiRouter(
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {
             var client = ApiClients.Of(context).Signer;
-            var tenant = model.For(scope.Tenant);
-            if (await tenant.QueryAsync(state => LimitsOf(state, client, name.ToString()), cancel) is not var (channels, readsOnlyEvents))
+            var (tenant, query) = (model.For(scope.Tenant), context.Request.Query);
+            var found = await tenant.QueryAsync(state => LimitsOf(state, client, name.ToString(), endpoint, query), cancel);
+            if (found is not var (channels, readsOnlyEvents, lack))
                 return await ForbidAsync(context, $"the header {ApiEndpoint.UserHeader} names no user of this domain");
-            if (readsOnlyEvents && Lookups.Contains(endpoint)) return await ForbidAsync(context, TokenApi.ReadsOnlyEvents);
+            if (lack is not null) return await ForbidAsync(context, lack);
             scope = readsOnlyEvents ? scope.Within(channels).OnlyEvents() : scope.Within(channels);
         }
 

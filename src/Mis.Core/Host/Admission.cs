@@ -37,6 +37,7 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
         // A console can invent names, which share one bucket.
         var tenant = state.Of(decision);
         var signer = decision.PersonName is { } name && tenant.Authorizer.FindUser(decision.Signer, name) is null
+            && tenant.Authorizer.FindToken(decision.Signer, name) is null
             && tenant.Groups.Current.FindMember(decision.Signer, name) is null ? decision.Signer : decision.Operator;
         if (_decisions.WaitOf(sender, signer, time) is > 0 and var wait)
         {

@@ -12,6 +12,9 @@ internal sealed class CommandRequests(DomainDescription domain, CommandTable tab
     public bool NeedsApproval(CommandRequest request, SignedText decision) =>
         !checks.IsTrusted(decision) || table.Policy.NeedsSecondPerson(request);
 
+    /// <summary>Returns the ID that the first command of a request gets, which is about to be applied.</summary>
+    public string NextId(DecisionContext context) => steps.NextId(context.Time);
+
     /// <summary>Returns the changes of a valid request that is about to be applied.</summary>
     public IReadOnlyList<Change> Describe(CommandRequest request, DecisionContext context)
     {

@@ -15,6 +15,9 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
     /// <summary>Gets the authorizer of the default tenant, whose users act in every tenant; null in that one.</summary>
     internal Authorizer? Provider { get; init; }
 
+    /// <summary>Gets the tokens of this tenant.</summary>
+    internal Func<IReadOnlyList<QueryToken>> Tokens { get; init; } = static () => [];
+
     /// <summary>Gets a number that rises whenever the role of a user in this tenant may have changed.</summary>
     internal long Version => users().Version + groups().Version + (Provider?.Version ?? 0);
 
@@ -33,6 +36,11 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
         return Provider!.FindUser(client, name) is { Channels.Count: 0 } ofProvider ? ofProvider : null;
     }
 
+    /// <summary>Returns the token for which a client acts in this tenant, even an expired one; null if there is none.</summary>
+    /// <remarks>Unlike a user of the provider, a token is valid only in its own tenant.</remarks>
+    public QueryToken? FindToken(string? client, string name) =>
+        OwnNameOf(client, name) is { } own ? Tokens().FirstOrDefault(token => token.AsUser() == own) : null;
+
     /// <summary>Returns the role of the signer; null if it has none. A signer who is restricted to channels is read-only.</summary>
     public PersonRole? RoleOf(SignedText decision)
     {
@@ -40,6 +48,7 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
         if (Renewal.CoreOf(decision) is not null) return PersonRole.Administrator;
         if (decision.PersonName is { } name)
         {
+            if (domain.Has(Feature.TokenScopes) && FindToken(decision.Signer, name) is { } token) return TokenScopes.RoleOf(token);
             var user = FindUser(decision.Signer, name);
             return user is null ? null : user.Channels.Count == 0 ? user.Role : PersonRole.Viewer;
         }

@@ -43,6 +43,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <summary>Gets the function that rejects a decision whose signer has used up its quota in the ledger.</summary>
     internal Func<DecisionContext, Rejection?> CheckQuota { get; init; } = static _ => null;
 
+    /// <summary>Gets the rights of tokens; null without <see cref="Feature.TokenScopes"/>, where a token has no role.</summary>
+    internal ITokenRights? Tokens { get; init; }
+
     /// <summary>Gets what follows each applied decision, with its agreed time.</summary>
     internal Action<long>? Applied { get; init; }
 
@@ -84,6 +87,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         if (!_handlers.TryGetValue(decision.Kind, out var handler) || decision.Verify(_authorizer.Domain) is not null) return null;
         var context = ContextOf(decision, time, isStrict: true);
         if ((CheckReplay(context, handler) ?? _authorizer.CheckKind(decision, handler.Row) ?? CheckQuota(context)) is not null) return null;
+        if (RightsOf(decision)?.CheckSigner(context, handler.Row) is not null) return null;
         return handler.FindSlowWork(decision, new() { MaxYamlValues = MaxYamlValues, LimitsPatterns = true });
     }
 
@@ -111,6 +115,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         }
 
         var entry = _history.Record(decision, time, parsed!.Describe());
+        RightsOf(decision)?.Record(context, parsed, entry);
         parsed.Apply(entry);
         _replays.Record(context, entry, null);
         Applied?.Invoke(time);
@@ -130,6 +135,8 @@ public sealed class DecisionDispatcher : IOrderedApplication
 
     /// <inheritdoc />
     public void Restore(ReadOnlySpan<byte> state, byte storedVersion) => _receipts.Restore(state, storedVersion);
+
+    private ITokenRights? RightsOf(SignedText decision) => decision.IsOfToken() ? Tokens : null;
 
     private DecisionContext ContextOf(SignedText decision, long time, bool isStrict) =>
         new(decision, time, isStrict) { History = _authorizer.Domain.Has(Feature.TimeReset) ? _history.Decisions : null };
@@ -156,6 +163,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         parsed = null;
         var decision = context.Decision;
         if (handler is null) return new(RejectionCodes.Unsupported, $"there are no decisions of the kind {decision.Kind}");
+        if (RightsOf(decision)?.CheckSigner(context, handler.Row) is { } invalid) return invalid;
         var forbidden = checksAll
             ? _authorizer.CheckKind(decision, handler.Row)
             : _authorizer.Check(decision, Level2Rights.BeforeParsing(handler.Row));
@@ -168,6 +176,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         };
         parsed = handler.Prepare(context with { ChecksAll = checksAll }, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));
+        if (RightsOf(decision)?.CheckRequest(decision, parsed) is { } outside) return outside;
         return _authorizer.Check(decision, parsed.Requires) ?? (checksAll
             ? parsed.Validate() ?? CheckHistoryText(parsed.Describe())
             : Level2Rights.AfterParsing(decision) ?? parsed.Validate());

@@ -106,6 +106,7 @@ public abstract class DecisionHandler<T>(string kind, string application) : Deci
     internal sealed override ParsedDecision? Prepare(DecisionContext context, ConfigErrors errors) =>
         Parse(context.Decision, errors) is { } request
             ? new(
+                request,
                 Requires(request, context.Decision),
                 () => Validate(request, context),
                 () => Describe(request, context),
@@ -115,4 +116,4 @@ public abstract class DecisionHandler<T>(string kind, string application) : Deci
 
 /// <summary>The remaining steps for a parsed decision, without its type.</summary>
 internal sealed record ParsedDecision(
-    Permission? Requires, Func<Rejection?> Validate, Func<IReadOnlyList<Change>> Describe, Action<PastDecision> Apply);
+    object Request, Permission? Requires, Func<Rejection?> Validate, Func<IReadOnlyList<Change>> Describe, Action<PastDecision> Apply);

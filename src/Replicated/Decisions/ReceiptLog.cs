@@ -48,7 +48,9 @@ internal sealed class ReceiptLog(DomainDescription domain) : StoredState("receip
         if (_byDigest.TryGetValue(decision.Digest.ToString(), out var known))
             return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has already been processed");
         var maxAge = decision.Expires is null ? Receipt.Validity : (TimeSpan?)null;
-        return CheckAge(context, maxAge) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSignerOf(domain.Tenant)
+        // A program in a loop must leave room for the users of its console, who have to revoke it.
+        var share = domain.Has(Feature.TokenScopes) && decision.IsOfToken() ? 2 : 1;
+        return CheckAge(context, maxAge) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSignerOf(domain.Tenant) / share
             ? null
             : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has submitted too many decisions in the last few minutes; try again later"));
     }

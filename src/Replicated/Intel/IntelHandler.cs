@@ -11,7 +11,7 @@ namespace Massif.Replicated.Intel;
 /// <summary>Edits an indicator list.</summary>
 internal sealed class IntelHandler(
     AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval, Func<string, bool> isTable,
-    DomainTenant tenant)
+    DomainTenant tenant, bool knowsAnyRevision)
     : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors)
@@ -22,7 +22,11 @@ internal sealed class IntelHandler(
             if (IndicatorList.CheckName(edit.Name) is { } error) throw new FormatException(error);
             var before = intel.Table.Find(edit.Name);
             var after = edit.Records is null ? null : (before?.Entries ?? IndicatorSet.Empty).With(Indicator.ReadAll(edit.Records));
-            return new(edit, before?.Info, after);
+            if (!knowsAnyRevision || edit is not { Replaces: IntelEdit.AnyRevision, Records: not null, Expires: null, More: false })
+                return new(edit, before?.Info, after);
+            if (before is not { Info: var list }) throw new FormatException(intel.Table.CheckKnown([edit.Name]));
+            var current = edit with { Replaces = list.Revision, Expires = list.Expires, More = !list.Complete };
+            return new(current, list, after) { IsMerge = true };
         }
         catch (FormatException invalid)
         {
@@ -73,7 +77,9 @@ internal sealed class IntelHandler(
 
     protected override void Apply(Request request, DecisionContext context, PastDecision entry)
     {
-        var (edit, revision) = (request.Edit, IntelEdit.RevisionAfter(context.Decision.Text));
+        var edit = request.Edit;
+        // The text of a merge does not name the revision before it, so it alone does not identify the content.
+        var revision = IntelEdit.RevisionAfter((request.IsMerge ? edit.Replaces : "") + context.Decision.Text);
         var list = request.After is { } set
             ? new StoredList(new(edit.Name, revision, set.Count, set.Bytes, entry.Time, entry.Operator, !edit.More, edit.Expires), set)
             : null;
@@ -82,5 +88,9 @@ internal sealed class IntelHandler(
 
     private static IEnumerable<string> ListsOf(Rule rule) => rule.Search is { } search ? search.Lists.Concat(search.Lookups) : rule.Lists;
 
-    internal sealed record Request(IntelEdit Edit, IntelList? Before, IndicatorSet? After);
+    internal sealed record Request(IntelEdit Edit, IntelList? Before, IndicatorSet? After)
+    {
+        /// <summary>Gets whether it was signed for any revision. <see cref="Edit"/> then has the current one.</summary>
+        public bool IsMerge { get; init; }
+    }
 }

@@ -93,12 +93,14 @@ public abstract class ModuleSet
 
     /// <summary>Adds the dispatchers, after the last module.</summary>
     private protected void Complete(
-        Authorizer authorizer, IReplayCheck? level1, Func<DecisionContext, Rejection?> checkQuota, Action<long> applied)
+        Authorizer authorizer, IReplayCheck? level1, Func<DecisionContext, Rejection?> checkQuota, Action<long> applied,
+        ITokenRights? tokens)
     {
         var decisions = new DecisionDispatcher([.. _modules.SelectMany(one => one.Handlers)], authorizer, History, level1, Counters)
         {
             CheckQuota = checkQuota,
             Applied = applied,
+            Tokens = tokens,
         };
         var receiptBytes = ReceiptLog.MaxPerSignerOf(Domain.Tenant) * ReceiptLog.MaxBytes;
         Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", receiptBytes)]));

@@ -16,6 +16,12 @@ internal static class ReplicatedTokens
         return new(Feature.Tokens, [tokens], [handler], [new("query tokens, with their copies", handler.Limit * TokenBytes)]);
     }
 
+    public static StateModule CreateRequests(ModuleSet state)
+    {
+        var requests = new AgreedRequests(state.Domain);
+        return new(Feature.TokenScopes, [requests], [], [new("idempotency keys of tokens, with their copies", 1024L * requests.Limit)]);
+    }
+
     public static StateModule CreateCreators(ModuleSet state, Authorizer authorizer)
     {
         var count = TokenApi.TokensMax + new FleetLimits(state.Domain.Tenant).Invitations;

@@ -11,7 +11,8 @@ internal sealed class TokensHandler(DomainDescription domain, AgreedTokens token
 {
     public int Limit { get; } = domain.Tenant.Scale(TokenApi.TokensMax, least: 16);
 
-    protected override TokenEdit? Parse(string text, ConfigErrors errors) => TokenEdit.Parse(text, errors, domain.Has(Feature.AlarmTokens));
+    protected override TokenEdit? Parse(string text, ConfigErrors errors) =>
+        TokenEdit.Parse(text, errors, domain.Has(Feature.AlarmTokens), domain.Has(Feature.TokenScopes));
 
     protected override Rejection? Validate(TokenEdit request, DecisionContext context)
     {

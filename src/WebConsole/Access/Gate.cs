@@ -11,7 +11,7 @@ namespace Massif.WebConsole.Access;
 internal sealed class Gate(RequestDelegate next, IEntrance entrance)
 {
     /// <summary>The routes for programs. They check tokens themselves, and ignore sessions.</summary>
-    public const string QueryPath = "/api/v1/query", McpPath = "/mcp";
+    public const string ApiPath = "/api/v1", McpPath = "/mcp";
 
     // Blazor and Fluent UI set the attribute style of single elements; style sheets come from here only.
     private const string Policy =
@@ -25,16 +25,18 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
         Protect(context.Response.Headers);
         if (!IsOwnName(request, context.Connection))
         {
-            return RefusalPage.SendAsync(
-                context, 421, "Wrong address for this console", "Open the URL that the console printed at startup.");
+            return RefuseAsync(context, 421, "Wrong address for this console", "Open the URL that the console printed at startup.");
         }
 
         if (request.Path == "/healthz" || request.Path == "/readyz") return next(context);
         return ComesFromElsewhere(request)
-            ? RefusalPage.SendAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
-            : request.Path == QueryPath || request.Path == McpPath ? next(context)
+            ? RefuseAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
+            : IsForPrograms(request.Path) ? next(context)
             : entrance.EnterAsync(context, next);
     }
+
+    /// <summary>Returns whether a path belongs to the API or the MCP route.</summary>
+    public static bool IsForPrograms(PathString path) => path.StartsWithSegments(ApiPath) || path == McpPath;
 
     /// <summary>Sets the headers that every response has.</summary>
     public static void Protect(IHeaderDictionary headers)
@@ -46,6 +48,13 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
         headers["Cross-Origin-Opener-Policy"] = "same-origin";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
         headers.CacheControl = "no-store";
+    }
+
+    private static Task RefuseAsync(HttpContext context, int status, string title, string advice)
+    {
+        if (!context.Request.Path.StartsWithSegments(ApiPath)) return RefusalPage.SendAsync(context, status, title, advice);
+        context.Response.StatusCode = status;
+        return context.Response.WriteAsJsonAsync(new { error = $"{title}. {advice}", code = "forbidden" });
     }
 
     // A name of somebody else may point to this machine, and would make his page and the console one origin.

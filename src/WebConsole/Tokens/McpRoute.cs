@@ -1,5 +1,6 @@
 using Massif.Admin;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Mcp;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Builder;
@@ -49,7 +50,9 @@ internal static class McpRoute
 
             // A client can connect and list the tools while the cores are down. Each call of a tool needs their confirmation.
             var access = context.RequestServices.GetRequiredService<TokenAccess>();
-            context.Features.Set(await access.AuthenticateAsync(context, AcceptedTokens.LastKnown, context.RequestAborted));
+            var request = await access.AuthenticateAsync(context, AcceptedTokens.LastKnown, context.RequestAborted);
+            request.Require(TokenScopes.EventsRead);
+            context.Features.Set(request);
             await next(context);
         }
         catch (QueryException failure)
@@ -79,6 +82,6 @@ internal static class McpRoute
             }
         }
 
-        private Caller CallerOf(VotingClient cores) => createCaller(cores, request.Token.Alarms == true);
+        private Caller CallerOf(VotingClient cores) => createCaller(cores, request.Token.Has(TokenScopes.AlarmsRead));
     }
 }

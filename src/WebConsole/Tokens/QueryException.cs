@@ -12,6 +12,8 @@ internal sealed class QueryException(int status, string code, string message) : 
 
     public static QueryException BadRequest(string message) => new(StatusCodes.Status400BadRequest, "bad_request", message);
 
+    public static QueryException NotFound(string message) => new(StatusCodes.Status404NotFound, "not_found", message);
+
     public static QueryException Unavailable(string message) => new(StatusCodes.Status503ServiceUnavailable, "unavailable", message);
 
     public static QueryException TimedOut(string message) => new(StatusCodes.Status504GatewayTimeout, "timeout", message);
@@ -23,6 +25,9 @@ internal sealed class QueryException(int status, string code, string message) : 
         if (status == StatusCodes.Status429TooManyRequests) context.Response.Headers.RetryAfter = "5";
         return context.Response.WriteAsJsonAsync(new ErrorBody(Message, code), ApiJson.Options);
     }
-
-    private sealed record ErrorBody(string Error, string Code);
 }
+
+/// <summary>Why a request has failed.</summary>
+/// <param name="Error">The cause, for people.</param>
+/// <param name="Code">The cause, for programs.</param>
+internal sealed record ErrorBody(string Error, string Code);

@@ -8,7 +8,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Tokens;
 
-/// <summary>The response of the query route (docs/detect/query-api.md).</summary>
+/// <summary>The result of a query.</summary>
+/// <param name="Columns">The members that rows can have.</param>
+/// <param name="Rows">The events, or the rows of the last stage.</param>
+/// <param name="Truncated">Whether there are more rows.</param>
+/// <param name="Complete">False if anything was left out, or lacks confirmation.</param>
+/// <param name="Notes">Estimates, mixed kinds of values, and what a stage left out.</param>
+/// <param name="Warnings">Unknown fields, outvoted cores, and times that were not searched.</param>
 internal sealed record QueryResult(
     IReadOnlyList<SearchColumn> Columns, IReadOnlyList<JsonElement> Rows, bool Truncated, bool Complete, IReadOnlyList<SearchNote> Notes,
     IReadOnlyList<string> Warnings);

@@ -11,9 +11,18 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.WebConsole.Tokens;
 
 /// <summary>A request, and the token of a tenant that it has presented.</summary>
-internal sealed record TokenRequest(HttpContext Context, QueryToken Token, string Tenant);
+internal sealed record TokenRequest(HttpContext Context, QueryToken Token, string Tenant)
+{
+    /// <summary>Fails unless the token has a scope. The cores check that too, but a read could then only say that they disagree.</summary>
+    public void Require(string scope)
+    {
+        if (Token.Has(scope)) return;
+        var advice = $"An administrator creates one with: massif token create NAME --scope {scope}";
+        throw new QueryException(StatusCodes.Status403Forbidden, "forbidden", $"The token {Token.Name} lacks the scope {scope}. {advice}");
+    }
+}
 
-/// <summary>Authenticates, records and limits the requests of both routes that accept a token.</summary>
+/// <summary>Authenticates, records and limits the requests of the routes that accept a token.</summary>
 /// <remarks>Its methods throw <see cref="QueryException"/> if they refuse one.</remarks>
 internal sealed class TokenAccess(VotingClient client, ConsoleAudit audit, TimeProvider clock, DomainDescription? domain) : IDisposable
 {
@@ -53,16 +62,23 @@ internal sealed class TokenAccess(VotingClient client, ConsoleAudit audit, TimeP
     /// <summary>Reads with the rights of a token once there is room, and returns the result if the token is still valid.</summary>
     public async Task<T> RunAsync<T>(TokenRequest request, Func<VotingClient, Task<T>> read, CancellationToken cancel)
     {
-        var (context, token, tenant) = request;
-        // On the provider's console, all tokens of a tenant share the limit of one.
-        using var own = Require(await _perToken.AcquireAsync(IsOwn(tenant) ? token.Name : $"{tenant}/", 1, cancel));
-        using var shared = Require(await _all.AcquireAsync(1, cancel));
-        var run = read(CoresFor(tenant, token));
+        var run = InTurnAsync(request, read, cancel);
         await ((Task)run).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancel.ThrowIfCancellationRequested();
         // It may have been revoked meanwhile, which also explains a failure.
-        await CheckOf(tenant).AuthenticateAsync(context, AcceptedTokens.Confirmed, cancel);
+        if (run.Exception?.InnerException is not QueryException { Status: StatusCodes.Status429TooManyRequests })
+            await CheckOf(request.Tenant).AuthenticateAsync(request.Context, AcceptedTokens.Confirmed, cancel);
         return await run;
+    }
+
+    /// <summary>Works with the rights of a token once there is room.</summary>
+    public async Task<T> InTurnAsync<T>(TokenRequest request, Func<VotingClient, Task<T>> work, CancellationToken cancel)
+    {
+        var (_, token, tenant) = request;
+        // On the provider's console, all tokens of a tenant share the limit of one.
+        using var own = Require(await _perToken.AcquireAsync(IsOwn(tenant) ? token.Name : $"{tenant}/", 1, cancel));
+        using var shared = Require(await _all.AcquireAsync(1, cancel));
+        return await work(CoresFor(tenant, token));
     }
 
     public void Dispose()
@@ -74,7 +90,7 @@ internal sealed class TokenAccess(VotingClient client, ConsoleAudit audit, TimeP
 
     private static RateLimitLease Require(RateLimitLease lease) => lease.IsAcquired
         ? lease
-        : throw new QueryException(StatusCodes.Status429TooManyRequests, "busy", "Too many queries are waiting. Try again later.");
+        : throw new QueryException(StatusCodes.Status429TooManyRequests, "busy", "Too many requests are waiting. Try again later.");
 
     private bool IsOwn(string tenant) => tenant == client.Options.Tenant;
 
@@ -84,7 +100,7 @@ internal sealed class TokenAccess(VotingClient client, ConsoleAudit audit, TimeP
     {
         // A key of the provider names the users of a tenant with that tenant.
         var cores = client.In(tenant).For(domain?.CopyFor is null ? DomainTenant.Qualify(tenant, token.AsUser()) : token.AsUser());
-        if (token.Alarms != true) cores = cores.AsEventReader();
+        if (!token.Has(TokenScopes.ListsRead)) cores = cores.AsEventReader();
         return token.Channels.Count > 0 ? cores.AsRestricted() : cores;
     }
 }

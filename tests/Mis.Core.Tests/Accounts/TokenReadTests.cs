@@ -11,7 +11,7 @@ public sealed class TokenReadTests(OpenApiTests.SharedArchive shared) : IClassFi
     private const string Search = "/v1/search?first=1&last=1&result=table&stages=";
 
     [Fact]
-    public async Task A_token_without_alarms_reads_no_table_asset_or_list()
+    public async Task A_token_reads_only_within_its_scopes()
     {
         using var keys = new ApiDomain();
         var domain = keys.With(EvidenceRig.NewAdministrator("operator"));
@@ -22,6 +22,15 @@ public sealed class TokenReadTests(OpenApiTests.SharedArchive shared) : IClassFi
             Assert.Null(replica.Order.Force(new(DecisionKind.Tokens, 1, "operator", DateTimeOffset.UtcNow, $"{edit}", default)));
         }
 
+        foreach (var scope in new[] { TokenScopes.AlarmsRead, TokenScopes.BlocksPropose, "lists:write:ours" })
+        {
+            var name = scope.Split(':')[0];
+            Decide(DecisionKind.Tokens, new TokenEdit(name, new(name, TokenApi.HashOf(name), [], Scopes: [scope])));
+        }
+
+        IntelEdit ours = new("ours", "", []), theirs = new("theirs", "", []);
+        Decide(DecisionKind.Intel, ours);
+        Decide(DecisionKind.Intel, theirs);
         await using var api = await CoreApi.StartAsync(
             OwnAddress.AnyPort, keys.Identity("core1"), new(domain, keys.Authority), replica, PatientLimits.Value,
             archive: () => shared.Kept.Archive);
@@ -38,7 +47,26 @@ public sealed class TokenReadTests(OpenApiTests.SharedArchive shared) : IClassFi
             Assert.DoesNotContain("--alarms", (await ReadAsync("analyst", path)).Text, StringComparison.Ordinal);
         }
 
-        Assert.Equal(HttpStatusCode.OK, (await ReadAsync("script", $"{Search}head+1")).Status);
+        (string Path, string[] Readers)[] cases =
+        [
+            ($"{Search}head+1", ["script", "analyst"]), (AlarmApi.List.Path, ["analyst", "alarms"]),
+            (CommandApi.List.Path, ["analyst", "alarms", "blocks"]), (EntriesOf(ours), ["analyst", "lists"]),
+            (EntriesOf(theirs), ["analyst"]), (DecisionApi.Users.Path, []), (TokenApi.Get.Path, []),
+            ("/v1/feed?limit=0", ["script", "analyst"]), ("/v1/feed?limit=0&what=alarms", ["analyst", "alarms"]),
+        ];
+        foreach (var (path, readers) in cases)
+        {
+            foreach (var token in new[] { "script", "analyst", "alarms", "blocks", "lists", "unknown" })
+            {
+                var expected = readers.Contains(token) ? HttpStatusCode.OK : HttpStatusCode.Forbidden;
+                Assert.Equal((token, path, expected), (token, path, (await ReadAsync(token, path)).Status));
+            }
+        }
+
+        static string EntriesOf(IntelEdit list) => IntelApi.Entries.PathFor(new(IntelEdit.RevisionAfter($"{list}")));
+
+        void Decide(string kind, object edit) =>
+            Assert.Null(replica.Order.Force(new(kind, 1, "operator", DateTimeOffset.UtcNow, $"{edit}", default)));
 
         async Task<(HttpStatusCode Status, string Text)> ReadAsync(string token, string path)
         {

@@ -49,13 +49,14 @@ internal sealed class TestTeam : IAsyncDisposable
 
     public static async Task<TestTeam> StartAsync(
         OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000,
-        int level = FeatureLevels.Newest)
+        int level = FeatureLevels.Newest, ApprovalRules? approvals = null)
     {
         // The cores report the newest level, so they have to read searches at it.
         var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: archive is not null);
         var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax };
         team._domain = team.Replicas.Domain.At(
             level,
+            approvals ?? ApprovalRules.None,
             new("operator", OperatorRole.Admin, team._operatorKey.PublicKey),
             new("console1", OperatorRole.Console, team._consoleKey.PublicKey));
         team.Order = new(team._domain);

@@ -8,14 +8,15 @@ using System.Xml.Linq;
 using Massif.Contracts;
 using Massif.Events;
 
-namespace Massif.Mis.Core.Tests;
+namespace Massif.Tests.Support;
 
 /// <summary>Collects the JSON schemas of API records, one named schema per record.</summary>
-internal sealed partial class ApiSchemas
+public sealed partial class ApiSchemas
 {
     private readonly SortedDictionary<string, JsonObject> _named = new(StringComparer.Ordinal);
     private readonly Dictionary<Assembly, Dictionary<string, XElement>> _comments = [];
 
+    /// <summary>Returns the schemas of the records so far.</summary>
     public JsonObject All() => new(_named.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value)));
 
     /// <summary>Returns the schema of a type. Responses omit nulls, so no schema allows one.</summary>
