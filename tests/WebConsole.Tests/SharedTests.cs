@@ -131,16 +131,16 @@ public sealed class SharedTests
     public void Parts_of_the_time_without_events_are_counted_as_empty()
     {
         using var answer = JsonDocument.Parse("""{"times":[{"time":"2026-12-01T12:01:00Z","count":7}]}""");
-        var counts = EventCounts.Fill(answer.RootElement, Noon.AddSeconds(5), Noon.AddMinutes(3), TimeSpan.FromMinutes(1));
-        Assert.Equal([0L, 7, 0], counts.Select(part => part.Count));
+        var counts = new TimeAxis(new(Noon.AddSeconds(5), Noon.AddHours(1))).Read(answer.RootElement);
+        Assert.Equal([0L, 7, .. new long[58]], counts.Select(part => part.Count));
     }
 
     [Fact]
     public void Weeks_begin_where_the_replicas_begin_them()
     {
         using var answer = JsonDocument.Parse("""{"times":[{"time":"2026-11-26T00:00:00Z","count":7}]}""");
-        var counts = EventCounts.Fill(answer.RootElement, Noon.AddDays(-10), Noon, TimeSpan.FromDays(7));
-        Assert.Equal([0L, 7], counts.Select(part => part.Count));
+        var counts = new TimeAxis(new(Noon.AddDays(-90), Noon)).Read(answer.RootElement);
+        Assert.Equal([0L, 7], counts.TakeLast(2).Select(part => part.Count));
     }
 
     [Theory]
@@ -165,10 +165,10 @@ public sealed class SharedTests
     public void Zooming_out_ends_at_the_beginning_of_time(string since, string? until)
     {
         using var nothing = JsonDocument.Parse("""{"times":[]}""");
-        var span = SearchSpan.Read(since, until, null, Noon);
+        var (span, zone) = (SearchSpan.Read(since, until, null, Noon), TimeZoneInfo.FindSystemTimeZoneById("Asia/Kathmandu"));
         for (var i = 0; i < 60; i++)
         {
-            Assert.NotEmpty(EventCounts.Fill(nothing.RootElement, span.Since, span.Until, span.Step));
+            Assert.NotEmpty(new TimeAxis(span.On(null, zone)).Read(nothing.RootElement));
             span = span.Wider(Noon);
         }
 

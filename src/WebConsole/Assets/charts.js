@@ -57,9 +57,11 @@
       tooltip(mark.data.text, mark.dataType === "edge" ? [] : [{ ...mark, name: data.computed ? mark.seriesName : data.unit }]),
   });
 
+  const cursorOf = series => series.points.some(point => point.link) ? "pointer" : "default";
+
   function overTime(data, theme, width) {
     const points = data.series[0]?.points ?? [];
-    const [from, to] = data.step >= day ? [0, data.zone === "UTC" ? 10 : 16] // Days begin in UTC.
+    const [from, to] = data.step >= day ? [0, points.every(point => point.text.endsWith(" 00:00:00")) ? 10 : 16]
       : points.length * data.step > 1.1 * day ? [5, 16] : [11, data.step < 60_000 ? 19 : 16];
     // A point between two gaps has no line, so it needs its symbol.
     const line = { type: "line", symbol: "circle", symbolSize: points.length > 200 ? 3 : 5, showAllSymbol: data.computed || "auto" };
@@ -80,7 +82,9 @@
         axisLabel: { color: theme.quiet, formatter: text => text.slice(from, to), interval: Math.floor(points.length / labels) },
       },
       yAxis: { ...valueAxis(data, theme), name, nameGap: 12, nameTextStyle: { color: theme.quiet, align: "left" } },
-      series: data.series.map(series => ({ ...shape, name: series.name, data: series.points, barCategoryGap: "15%" })),
+      series: data.series.map(series => ({
+        ...shape, name: series.name, data: series.points, barCategoryGap: "15%", cursor: cursorOf(series),
+      })),
     };
   }
 
@@ -96,7 +100,7 @@
     },
     series: data.series.map(series => ({
       type: "bar", name: series.name, data: series.points, barMaxWidth: 16, barMinHeight: 2, itemStyle: { borderRadius: [0, 2, 2, 0] },
-      label: { show: true, position: "right", color: theme.quiet, formatter: mark => exact(mark.value) },
+      label: { show: true, position: "right", color: theme.quiet, formatter: mark => exact(mark.value) }, cursor: cursorOf(series),
     })),
   });
 

@@ -82,11 +82,14 @@ function pivots(value) {
   const condition = field === "tags" ? `tags has ${quote(text)}` : `${quoted ?? field} == ${quote(text)}`;
   const page = location.pathname.slice(root.length);
   const columns = page.startsWith("/search") && new URLSearchParams(location.search).get("columns");
-  const link = (path, query) => `${root}${path}?${new URLSearchParams({ ...query, ...timeOf(value) })}`;
+  const own = document.querySelector("[data-own]") && { own: "show" };
+  const link = (path, query) => `${root}${path}?${new URLSearchParams({ ...query, ...timeOf(value), ...own })}`;
   const search = where => link("/search", { where, ...(columns && { columns }) });
   const entries = ["/search", "/live"].includes(page)
     ? [entry("Include", narrowed(condition)), entry("Exclude", narrowed(`not ${condition}`)), entry("Search only this", search(condition))]
     : [entry("Search only this", search(condition)), entry("Search all except this", search(`not ${condition}`))];
+  const group = value.closest("[data-events]")?.dataset.events;
+  if (group) entries.unshift(entry("Events of this row", group));
   const kind = entityKinds[field];
   return kind ? [...entries, entry(`Open ${kind} page`, link(`/entities/${kind}`, { value: text }))] : entries;
 }
@@ -139,6 +142,18 @@ document.addEventListener("submit", event => {
   else next.searchParams.delete("where");
   Blazor.navigateTo(next.pathname + next.search);
 });
+
+// What saves or exports a query takes the one in the URL. While the box has another, a click runs that instead.
+document.addEventListener("click", event => {
+  const [box, notice] = ["condition", "condition-changed"].map(id => document.getElementById(id));
+  if (!box) return;
+  const applied = (new URLSearchParams(location.search).get("where") ?? "").replace(/[\r\n]/g, "");
+  notice.hidden = box.value.trim() === applied.trim() || !event.target.closest?.("[data-uses-query] :is(a, summary, form button)");
+  if (notice.hidden) return;
+  event.preventDefault();
+  event.stopPropagation();
+  box.form.requestSubmit();
+}, true);
 
 // A dropdown stays within the page, and closes on Escape and on a click outside it.
 document.addEventListener("toggle", event => {

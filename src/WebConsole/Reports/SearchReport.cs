@@ -49,10 +49,10 @@ public sealed record SearchReport(
         var client = new UserClient(cores, new KeyOwner(null));
         var maxRows = format == ReportFormat.Csv ? MaxCsvRows : MaxHtmlRows;
         var notes = parsed.Hints.Select(hint => hint.Message).ToList();
+        var events = new EventSelection(parsed.Condition, span, plan: parsed.Plan);
         var (table, first) = parsed.Plan is { } plan
-            ? await ReadRowsAsync(client, span.Table(parsed.Condition, plan, maxRows), plan, notes, cancel)
-            : await ReadEventsAsync(
-                client, span.Select(new() { Where = parsed.Condition, NewestFirst = true }), fields, maxRows, cancel);
+            ? await ReadRowsAsync(client, events.Table(plan, maxRows), plan, notes, cancel)
+            : await ReadEventsAsync(client, events.Select(new() { NewestFirst = true }), fields, maxRows, cancel);
         var gaps = await CoverageWarning.FindAsync(client, first, span, cancel);
         if (cores.Options.IsRestricted) notes.Add(DashboardReport.Restricted);
         var warnings = gaps.Select(gap => gap.Message).Concat(table.Notes).Concat(notes).Select(Text.Safe).ToList();

@@ -1,24 +1,23 @@
-using System.Text.RegularExpressions;
+using Massif.Query;
+using Massif.Query.Stages;
 
 namespace Massif.WebConsole;
 
 /// <summary>Hides the reports of Massif's nodes. Findings of probes and messages of topics have other datasets, and stay.</summary>
-internal static partial class OwnEvents
+internal static class OwnEvents
 {
-    public const string Others = "not event.dataset == massif";
+    public const string Only = "event.dataset == massif", Others = $"not {Only}";
 
     /// <summary>The value of the URL parameter <c>own</c> that includes them.</summary>
     public const string Show = "show";
 
-    /// <summary>Returns whether a condition decides for itself: it names Massif, or a field that tells kinds of events apart.</summary>
-    public static bool AreSelectedBy(string? condition) => condition is not null && Selector().IsMatch(condition);
+    /// <summary>The rule, for the readers of a report.</summary>
+    public const string Rule = "Massif's own events count only in queries that ask for event.dataset:massif.";
 
-    public static string? Hide(string? condition) =>
-        condition is null or "" ? Others : AreSelectedBy(condition) ? condition : $"({condition}) and {Others}";
+    /// <summary>Returns whether a valid query names their dataset, without negating it. No other term can add them to a result.</summary>
+    public static bool AreAskedFor(string? condition, StagePlan? plan = null) =>
+        SearchOutline.ComparisonsOf(condition).Concat(plan?.WhereComparisons ?? []).Any(one =>
+            one is { Field: "event.dataset", Excludes: false } && one.Value.Trim('*').Equals("massif", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Returns the end of a link to the Search page that makes it find exactly the events of a condition.</summary>
-    public static string Keep(string? condition) => AreSelectedBy(condition) ? "" : $"&own={Show}";
-
-    [GeneratedRegex(@"\bmassif\b(?!\.channel)|\bevent\.(dataset|action|id|kind)\b", RegexOptions.IgnoreCase)]
-    private static partial Regex Selector();
+    public static string Hide(string? condition) => string.IsNullOrEmpty(condition) ? Others : $"({condition}) and {Others}";
 }

@@ -8,27 +8,20 @@ namespace Massif.WebConsole;
 /// <summary>Addresses of searches and conditions in them. What a page shows is in its address, so it can be kept and sent.</summary>
 internal static class SearchLink
 {
-    /// <summary>Returns the address of a search.</summary>
-    public static string To(string? where, DateTimeOffset? since = null, DateTimeOffset? until = null, string? range = null)
-    {
-        var parts = new List<string>();
-        if (!string.IsNullOrWhiteSpace(where)) parts.Add($"where={Uri.EscapeDataString(where)}");
-        if (since is { } from) parts.Add($"since={Time(from)}");
-        if (until is { } to) parts.Add($"until={Time(to)}");
-        if (range is not null) parts.Add($"range={Uri.EscapeDataString(range)}");
-        return parts.Count == 0 ? "/search" : $"/search?{string.Join('&', parts)}";
-    }
+    /// <summary>Returns the address of all events that meet a condition, including Massif's own, as the cores count them.</summary>
+    public static string To(string? where, DateTimeOffset? since = null, DateTimeOffset? until = null, string? range = null) =>
+        QueryHelpers.AddQueryString(Address(where, since, until, range), "own", OwnEvents.Show);
 
     /// <summary>Returns the address of a search in a span, on its clock.</summary>
-    public static string In(string? where, SearchSpan span) => To(where, span.Since, span.Until) + span.ClockParameter;
+    public static string In(string? where, SearchSpan span) => Address(where, span.Since, span.Until, range: null) + span.ClockParameter;
 
     /// <summary>Returns the address of a search that is attached to a case.</summary>
     public static string Of(Contracts.CaseAttachment search) =>
         In(search.Query, new(search.Since!.Value, search.Until!.Value) { Clock = Admin.CaseReader.ClockOf(search) });
 
-    /// <summary>Returns a query string with only the time range and the clock of a URL; empty if it has neither.</summary>
+    /// <summary>Returns a query string with only the time range, the clock and the choice of own events of a URL, if any.</summary>
     public static string PeriodIn(string url) => QueryHelpers.AddQueryString(
-        "", QueryHelpers.ParseQuery(new Uri(url).Query).Where(one => one.Key is "since" or "until" or "range" or "clock"));
+        "", QueryHelpers.ParseQuery(new Uri(url).Query).Where(one => one.Key is "since" or "until" or "range" or "clock" or "own"));
 
     /// <summary>Returns the URL of the events around an event, on the same host if it has one.</summary>
     public static string Around(EventFields one, string? columns = null, string? clock = null) => QueryHelpers.AddQueryString(
@@ -59,6 +52,16 @@ internal static class SearchLink
     /// <summary>Formats a time for a URL parameter or a <c>data-since</c> or <c>data-until</c> attribute.</summary>
     public static string Rfc3339(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture);
+
+    private static string Address(string? where, DateTimeOffset? since, DateTimeOffset? until, string? range)
+    {
+        var parts = new List<string>();
+        if (!string.IsNullOrWhiteSpace(where)) parts.Add($"where={Uri.EscapeDataString(where)}");
+        if (since is { } from) parts.Add($"since={Time(from)}");
+        if (until is { } to) parts.Add($"until={Time(to)}");
+        if (range is not null) parts.Add($"range={Uri.EscapeDataString(range)}");
+        return parts.Count == 0 ? "/search" : $"/search?{string.Join('&', parts)}";
+    }
 
     private static string Time(DateTimeOffset time) => Uri.EscapeDataString(Rfc3339(time));
 }

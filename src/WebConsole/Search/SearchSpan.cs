@@ -49,8 +49,8 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
     public static SearchSpan Read(string? since, string? until, string? range, DateTimeOffset now)
     {
         var length = LengthOf(range) ?? DefaultLength;
-        var to = UserTime.Parse(until, now) is { } end ? Within(end, Earliest.AddSeconds(1)) : now;
-        var from = UserTime.Parse(since, now) is { } begin ? Within(begin, Earliest) : Before(to, length);
+        var to = UserZone.ParseUrl(until, now) is { } end ? Within(end, Earliest.AddSeconds(1)) : now;
+        var from = UserZone.ParseUrl(since, now) is { } begin ? Within(begin, Earliest) : Before(to, length);
         return from < to ? new(from, to) : new(Before(to, length), to);
     }
 
@@ -63,14 +63,15 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
     }
 
     /// <summary>Returns why the URL parameters are not a time range; null if they are valid.</summary>
-    public static string? ErrorIn(string? since, string? until, string? range, DateTimeOffset now)
+    internal static string? ErrorIn(string? since, string? until, string? range, DateTimeOffset now, UserZone? zone = null)
     {
-        var (from, to) = (UserTime.Parse(since, now), string.IsNullOrEmpty(until) ? now : UserTime.Parse(until, now));
+        zone ??= new();
+        var (from, to) = (UserZone.ParseUrl(since, now), string.IsNullOrEmpty(until) ? now : UserZone.ParseUrl(until, now));
         if (from is null && !string.IsNullOrEmpty(since)) return $"'{since}' is not a valid start time. Examples: {UserTime.Examples}.";
         if (to is not { } end) return $"'{until}' is not a valid end time. Examples: {UserTime.Examples}.";
         if (end <= Earliest || from >= Latest) return $"The range must be between the years {Earliest.Year} and {Latest.Year}.";
         if (from is { } start)
-            return start < end ? null : $"The start ({Text.Utc(start)}) must be before the end ({Text.Utc(end)}).";
+            return start < end ? null : $"The start ({zone.DateClock(start)}) must be before the end ({zone.DateClock(end)} {zone.Name}).";
         return string.IsNullOrEmpty(range) || LengthOf(range) is not null
             ? null
             : $"'{range}' is not a valid duration. Examples: 15m, 1h30m, 7d, 2w.";
@@ -82,6 +83,10 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 
     /// <summary>Returns a request with this range, clock and zone.</summary>
     internal SearchRequest Select(SearchRequest request) => request with { Clock = Clock, Zone = Zone, Since = Since, Until = Until };
+
+    /// <summary>Returns what it has of an interval.</summary>
+    internal SearchSpan Cut(DateTimeOffset start, DateTimeOffset end) =>
+        this with { Since = start > Since ? start : Since, Until = end < Until ? end : Until };
 
     /// <summary>Returns the preceding span of the same length.</summary>
     public SearchSpan Earlier()

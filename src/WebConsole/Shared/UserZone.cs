@@ -27,8 +27,8 @@ internal sealed partial class UserZone
     {
         FollowsBrowser = choice?.StartsWith(BrowserPrefix, StringComparison.Ordinal) == true;
         var name = FollowsBrowser ? choice![BrowserPrefix.Length..] : choice ?? "UTC";
-        _zone = null;
-        IsUnknown = name != "UTC" && !(ZoneName().IsMatch(name) && TimeZoneInfo.TryFindSystemTimeZoneById(name, out _zone));
+        _zone = Find(name);
+        IsUnknown = name != "UTC" && _zone is null;
     }
 
     /// <summary>Gets the zone; null for UTC.</summary>
@@ -47,20 +47,33 @@ internal sealed partial class UserZone
     /// <summary>Returns the heading of a column of times.</summary>
     public string Heading(string title) => $"{title} ({Name})";
 
-    /// <summary>Returns a typed time as a URL must have it to mean the same in every zone.</summary>
+    /// <summary>Parses a time of a URL, which is in UTC unless it ends with a zone, as in <c>today@Europe/Berlin</c>.</summary>
+    public static DateTimeOffset? ParseUrl(string? text, DateTimeOffset now) =>
+        text?.Split('@') is [[_, ..] time, var name] && Find(name) is { } zone
+            ? UserTime.Parse(time, now, zone)
+            : UserTime.Parse(text, now);
+
+    /// <summary>Returns a typed time as a URL must have it to mean the same in every zone. Today and yesterday stay relative.</summary>
     public string? ToUrl(string? typed, DateTimeOffset now)
     {
         if (_zone is null || typed is null || !CalendarTime().IsMatch(typed) || ZoneSuffix().IsMatch(typed)) return typed;
-        return UserTime.Parse(typed, now + _zone.GetUtcOffset(now)) is { Year: > 1 and < 9999 } local
-            ? (local - _zone.GetUtcOffset(local.DateTime)).ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture)
-            : typed;
+        return UserTime.Parse(typed, now, _zone) is not { } time ? typed
+            : char.IsLetter(typed[0]) && !typed.Contains(':', StringComparison.Ordinal) ? $"{typed}@{Name}"
+            : time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture);
     }
 
     /// <summary>Returns a time of a URL as the user would type it. In the hour that occurs twice, it includes the offset.</summary>
-    public string FromUrl(string text, DateTimeOffset now) =>
-        (_zone is null ? text.EndsWith('Z') : CalendarTime().IsMatch(text)) && UserTime.Parse(text, now) is { } time
+    public string FromUrl(string text, DateTimeOffset now)
+    {
+        if (text.Split('@') is [var day, var name] && name == Name) return day;
+        var isForeign = _zone is null ? text.EndsWith('Z') || text.Contains('@', StringComparison.Ordinal) : CalendarTime().IsMatch(text);
+        return isForeign && ParseUrl(text, now) is { } time
             ? Format(time, $"yyyy-MM-dd HH:mm:ss.FFFFFFF{(_zone?.IsAmbiguousTime(time) == true ? " zzz" : "")}")
             : text;
+    }
+
+    private static TimeZoneInfo? Find(string name) =>
+        ZoneName().IsMatch(name) && TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone : null;
 
     private string Format(DateTimeOffset time, string format) =>
         TimeZoneInfo.ConvertTime(time, _zone ?? TimeZoneInfo.Utc).ToString(format, CultureInfo.InvariantCulture);

@@ -44,15 +44,17 @@ public sealed class DashboardRun
     private readonly Dictionary<SearchScope, (ulong Last, Task<IReadOnlyList<CoverageWarning>> Warnings)> _coverage = [];
     private readonly Lock _gate = new();
     private readonly PanelSource _source;
+    private readonly TimeAxis _axis;
     private readonly string? _filter;
     private readonly CancellationToken _cancel;
 
     internal DashboardRun(PanelSource source, SearchSpan span, string? filter, CancellationToken cancel) =>
-        (_source, Span, _filter, _cancel) = (source, span, filter, cancel);
+        (_source, Span, _axis, _filter, _cancel) = (source, span, new(span), filter, cancel);
 
     internal SearchSpan Span { get; }
 
-    internal bool HidesOwn { get; init; }
+    /// <summary>Gets the URL parameter <c>own</c>.</summary>
+    internal string? Own { get; init; }
 
     /// <summary>Returns the result of a panel. A failure is a result too.</summary>
     internal Task<PanelResult> ResultAsync(Panel panel)
@@ -94,15 +96,15 @@ public sealed class DashboardRun
         if (panel.Check() is var (key, message)) return new($"{key}: {message}", []);
         if (panel.Count == PanelCount.Alarms) return await CountAlarmsAsync(panel);
         var query = Condition.ParseWithStages(panel.Search, Span.Zone);
-        var where = Conditions.And(query.Condition, _filter);
-        if (HidesOwn) where = OwnEvents.Hide(where);
-        var events = new EventTally(SearchAsync, panel, where, Span);
+        var selection = new EventSelection(Conditions.And(query.Condition, _filter), Span, Own, query.Plan);
+        var events = new EventTally(SearchAsync, panel, selection, _axis);
         try
         {
-            if (query.Plan is { } plan) return await StagePanel.RunAsync(_source.Client, panel, plan, where, Span, _cancel);
+            if (query.Plan is { } plan) return await StagePanel.RunAsync(_source.Client, panel, plan, selection, _cancel);
             var tally = await events.RunAsync();
             var warnings = query.Hints.Select(hint => hint.Message).Concat([tally.Warning, events.Estimate]);
-            return PanelResult.Of(panel, where, Span, tally) with { Answer = events.First, Warnings = [.. warnings.OfType<string>()] };
+            var result = PanelResult.Of(panel, _axis, tally, (also, part) => selection.Link(also, part));
+            return result with { Answer = events.First, Warnings = [.. warnings.OfType<string>()] };
         }
         catch (Exception error) when (error is IOException or ArgumentException) // The combined condition can be too long.
         {
@@ -113,7 +115,7 @@ public sealed class DashboardRun
     private async Task<PanelResult> CountAlarmsAsync(Panel panel)
     {
         if (await _source.Alarms() is not ({ } alarms, var evicted)) return new("Fewer than f + 1 cores returned the alarms.", []);
-        var (where, warnings, step) = (Conditions.And(panel.Search, _filter), new List<string>(), Span.Step);
+        var (where, warnings) = (Conditions.And(panel.Search, _filter), new List<string>());
         if (AlarmQuery.Parse(where).Error is not null)
         {
             where = panel.Search;
@@ -129,8 +131,11 @@ public sealed class DashboardRun
             .CountBy(alarm => (Time: TimeOf(alarm), Value: AlarmQuery.ValueOf(alarm, panel.Field)))
             .Select(one => new Cell(one.Key.Time, one.Key.Value, one.Value))
             .Where(cell => cell.Value is not null || panel.IsOverTime || panel.Field.Length == 0).ToList();
-        return PanelResult.Of(panel, where, Span, new(cells, cells.Count)) with { Warnings = warnings };
+        return PanelResult.Of(panel, _axis, new(cells, cells.Count), LinkTo) with { Warnings = warnings };
 
-        long TimeOf(AlarmInfo alarm) => panel.IsOverTime && Text.TryTime(alarm.Last, out var last) ? PanelResult.IntervalOf(last, step) : 0;
+        long TimeOf(AlarmInfo alarm) => panel.IsOverTime && Text.TryTime(alarm.Last, out var last) ? last.ToUnixTimeSeconds() : 0;
+
+        string LinkTo(string? also, SearchSpan? part) =>
+            $"/dashboards/-/alarms{SearchLink.In(Conditions.And(where, also), part ?? Span)["/search".Length..]}";
     }
 }

@@ -6,7 +6,7 @@ using static System.FormattableString;
 namespace Massif.WebConsole;
 
 /// <summary>Counts the events of one panel. All its searches cover the same feed positions.</summary>
-internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search, Panel panel, string? where, SearchSpan span)
+internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search, Panel panel, EventSelection selection, TimeAxis axis)
 {
     private const int MaxRows = 10_000;
     private const string Repeated = "massif.count > 1";
@@ -16,8 +16,6 @@ internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search,
 
     /// <summary>Gets a warning that the field had too many values to count them all; null if the counts are exact.</summary>
     public string? Estimate { get; private set; }
-
-    private long Step => (long)span.Step.TotalSeconds;
 
     private bool IsLabel => panel.Field.Length > 0 && !FieldNames.TryParse(panel.Field, out _);
 
@@ -52,7 +50,7 @@ internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search,
 
     private async Task<Tally> CountOverTimeAsync()
     {
-        var request = new SearchRequest { Kind = SearchKind.Times, Step = Step, Limit = MaxRows };
+        var request = axis.Count(new() { Limit = MaxRows });
         var all = await SearchAsync(panel.Field.Length > 0 ? request with { SplitBy = panel.Field, Limit = panel.Limit } : request);
         var cells = all.Times!.SelectMany(part => (part.Values ?? []).Select(one => At(part, one.Value, one.Count))).ToList();
         var split = cells.ToLookup(cell => cell.Time, cell => cell.Count);
@@ -68,7 +66,7 @@ internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search,
         var value = panel.Field.Length == 0 ? "NULL"
             : IsLabel ? $"json_extract_string(labels, '/{panel.Field["labels.".Length..]}')"
             : panel.Field.Replace('.', '_');
-        var time = panel.IsOverTime ? Invariant($"floor(epoch(time) / {Step}) * {Step}") : "0";
+        var time = panel.IsOverTime ? Invariant($"floor(epoch(time) / {axis.Grain}) * {axis.Grain}") : "0";
         var sql = $"SELECT CAST({time} AS BIGINT) AS t, CAST({value} AS VARCHAR) AS v, CAST(sum(massif_count - 1) AS BIGINT) AS n "
             + "FROM events GROUP BY 1, 2 ORDER BY 3 DESC, 1, 2";
         var response = await SearchAsync(new() { Kind = SearchKind.Rows, Sql = sql, Limit = MaxRows }, Repeated);
@@ -82,7 +80,7 @@ internal sealed class EventTally(Func<SearchRequest, Task<SearchAnswer>> search,
     {
         var scope = First?.Scope is { First: > 0 } known && known.First <= known.Last ? known : null;
         var answer = await search(
-            span.Select(request) with { Where = Conditions.And(where, also), Scope = scope, IsUrgent = true });
+            selection.Select(request) with { Where = Conditions.And(selection.Condition, also), Scope = scope, IsUrgent = true });
         First ??= answer;
         var response = answer.Read() ?? throw new IOException(answer.Error);
         if (response.UncountedMax is { } most)

@@ -38,16 +38,20 @@ public sealed record PanelResult(string? Error, IReadOnlyList<ChartSeries> Serie
     internal long Total => (long)Series.SelectMany(series => series.Points).Sum(point => point.Value);
 
     /// <summary>Arranges counts for a chart, and links each mark to what it counts.</summary>
-    internal static PanelResult Of(Panel panel, string? where, SearchSpan span, Tally tally)
+    /// <param name="panel">The panel.</param>
+    /// <param name="axis">Its intervals.</param>
+    /// <param name="tally">The counts.</param>
+    /// <param name="linkTo">Returns the URL for a further condition and a part of the range, each of which may be missing.</param>
+    internal static PanelResult Of(Panel panel, TimeAxis axis, Tally tally, Func<string?, SearchSpan?, string> linkTo)
     {
-        var typed = panel.Count == PanelCount.Alarms ? where : SearchLink.Typed(where);
+        var hasTwin = Conditions.TwinsIn(panel.Count == PanelCount.Alarms ? [] : tally.Cells.Select(cell => cell.Value).OfType<string>());
         var hasField = !panel.IsOverTime && panel.Field.Length > 0 ? $"exists {panel.Field}" : null;
         var top = tally.Cells.Where(cell => cell.Value is not null).AggregateBy(cell => cell.Value!, 0L, (sum, cell) => sum + cell.Count)
             .OrderByDescending(one => one.Value).ThenBy(one => one.Key, StringComparer.Ordinal)
             .Take(panel.Limit).Select(one => one.Key).ToList();
         var cells = tally.Cells.ToLookup(cell => top.Contains(cell.Value!) ? cell.Value : null);
         List<(string Name, string? Where, IEnumerable<Cell> Cells)> groups =
-            [.. top.Select(value => (value, Conditions.Equal(panel.Field, value), cells[value]))];
+            [.. top.Select(value => (value, Conditions.Equal(panel.Field, value, hasTwin(value)), cells[value]))];
         var hasRest = panel.IsOverTime || panel.Chart == PanelChart.Pie;
         if (hasRest && cells[null].Any(cell => cell.Count > 0))
         {
@@ -57,15 +61,15 @@ public sealed record PanelResult(string? Error, IReadOnlyList<ChartSeries> Serie
 
         var number = panel.Field.Length > 0 ? tally.Distinct : tally.Cells.Sum(cell => cell.Count);
         IEnumerable<ChartPoint> points = panel.Chart == PanelChart.Number
-            ? [new(panel.Unit, number, LinkTo(hasField, span))]
-            : groups.Select(group => new ChartPoint(group.Name, group.Cells.Sum(cell => cell.Count), LinkTo(group.Where, span)));
+            ? [new(panel.Unit, number, linkTo(hasField, null))]
+            : groups.Select(group => new ChartPoint(group.Name, group.Cells.Sum(cell => cell.Count), linkTo(group.Where, null)));
         return new(
             null,
             panel.IsOverTime
                 ? [.. groups.Select(group => new ChartSeries(group.Name, [.. OverTime(group.Where, group.Cells)]))]
                 : [new(panel.Unit, [.. points])])
         {
-            Link = LinkTo(hasField, span),
+            Link = linkTo(hasField, null),
             Caption = panel.Chart is PanelChart.Bars or PanelChart.Table && tally.Distinct > top.Count
                 ? $"Top {Text.Count(top.Count)} of {Text.Count(tally.Distinct)}"
                 : panel.IsOverTime && top is [var only] && groups.Count == 1 ? $"Only {Text.Safe(only)}" // One series has no legend.
@@ -74,23 +78,12 @@ public sealed record PanelResult(string? Error, IReadOnlyList<ChartSeries> Serie
 
         IEnumerable<ChartPoint> OverTime(string? also, IEnumerable<Cell> own)
         {
-            var (counts, step) = (own.ToLookup(cell => cell.Time, cell => cell.Count), span.Step);
-            for (var start = DateTimeOffset.FromUnixTimeSeconds(IntervalOf(span.Since, step)); start < span.Until; start += step)
+            var counts = own.ToLookup(cell => axis.StartOf(DateTimeOffset.FromUnixTimeSeconds(cell.Time)), cell => cell.Count);
+            foreach (var (start, part, _) in axis.Intervals)
             {
-                var count = counts[start.ToUnixTimeSeconds()].Sum();
-                var part = new SearchSpan(start < span.Since ? span.Since : start, start + step > span.Until ? span.Until : start + step);
-                yield return new(Text.DateClock(start), count, count == 0 ? null : LinkTo(also, part), start);
+                var count = counts[start].Sum();
+                yield return new(Text.DateClock(start), count, count == 0 ? null : linkTo(also, part), start);
             }
         }
-
-        string LinkTo(string? also, SearchSpan part)
-        {
-            var link = SearchLink.In(Conditions.And(typed, also), part with { Clock = span.Clock });
-            return panel.Count == PanelCount.Alarms ? $"/dashboards/-/alarms{link["/search".Length..]}" : link + OwnEvents.Keep(where);
-        }
     }
-
-    /// <summary>Returns the start of the interval that contains a time, in seconds since 1970.</summary>
-    internal static long IntervalOf(DateTimeOffset time, TimeSpan step) =>
-        time.ToUnixTimeSeconds() / (long)step.TotalSeconds * (long)step.TotalSeconds;
 }

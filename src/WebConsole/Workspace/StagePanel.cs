@@ -7,28 +7,28 @@ namespace Massif.WebConsole;
 /// <summary>Runs a panel whose query has stages.</summary>
 internal static class StagePanel
 {
-    /// <summary>Returns the result for a condition, which combines the filters of the panel and the dashboard.</summary>
+    /// <summary>Returns the result for the events that the filters of the panel and the dashboard select.</summary>
     public static async Task<PanelResult> RunAsync(
-        UserClient client, Panel panel, StagePlan plan, string? where, SearchSpan span, CancellationToken cancel)
+        UserClient client, Panel panel, StagePlan plan, EventSelection events, CancellationToken cancel)
     {
         var isChart = panel.Chart is not (PanelChart.Table or PanelChart.Number);
-        var request = span.Table(where, plan, isChart ? ResultTable.MaxRows : panel.Limit) with { IsUrgent = true };
+        var request = events.Table(plan, isChart ? ResultTable.MaxRows : panel.Limit) with { IsUrgent = true };
         var answer = await client.SearchAsync(request, cancel);
         if (answer.Read() is not { } response) return new(answer.Error ?? "The response of the cores is invalid.", []);
-        var (table, query) = (new ResultTable(plan, response), Condition.ParseWithStages(panel.Search));
+        var (table, query) = (new ResultTable(plan, response, events), Condition.ParseWithStages(panel.Search));
         if (panel.Chart == PanelChart.Number && table.Number is null)
             return new("A number needs one row with one numeric column, as in: stats sum(network.bytes)", []);
 
         // Whether a result can be drawn depends on its values, so the panel falls back to its first rows.
-        var chart = isChart && table.Rows.Count > 0 ? ResultChart.Of(table, panel.Kind, span, panel.Limit) : null;
+        var chart = isChart && table.Rows.Count > 0 ? ResultChart.Of(table, panel.Kind, events.Span, panel.Limit) : null;
         if (chart is { Data: null } && table.Rows.Count > panel.Limit)
-            table = new(plan, response with { Rows = [.. table.Rows.Take(panel.Limit)], More = true });
+            table = new(plan, response with { Rows = [.. table.Rows.Take(panel.Limit)], More = true }, events);
         return new(null, chart?.Data?.Series ?? [])
         {
             Table = table,
             Chart = chart?.Data,
             Answer = answer,
-            Link = SearchLink.In($"{SearchLink.Typed(where)} {plan.Text}".Trim(), span) + OwnEvents.Keep(where),
+            Link = (panel.Chart == PanelChart.Number ? table.NumberLink : null) ?? events.Link(stages: plan.Text),
             Warnings = [.. query.Hints.Select(hint => hint.Message), .. table.Notes, .. chart?.Notes ?? []],
             FieldCheck = new ResultCheck(client.SearchAsync).WarnAsync(query, request, answer, cancel),
         };

@@ -1,7 +1,7 @@
 namespace Massif.WebConsole;
 
 /// <summary>A count. Cells with the same time and value add up.</summary>
-/// <param name="Time">The start of its interval, in seconds since 1970; 0 for a panel that is not over time.</param>
+/// <param name="Time">A time in its interval, in seconds since 1970; 0 for a panel that is not over time.</param>
 /// <param name="Value">The value of the panel's field; null for the remainder.</param>
 /// <param name="Count">The count.</param>
 internal sealed record Cell(long Time, string? Value, long Count);

@@ -38,12 +38,9 @@ internal sealed class UserDashboards(UserClient client, UserWatch watch, Console
         return await context.TryAsync(own => WorkspaceOperations.ApplyAsync(own, edit, default));
     }
 
-    /// <summary>Creates a run.</summary>
-    public DashboardRun Run(SearchSpan span, string? filter, CancellationToken cancel) => Run(span, filter, true, cancel);
-
-    /// <summary>Creates a run that may include Massif's own events.</summary>
-    public DashboardRun Run(SearchSpan span, string? filter, bool hidesOwn, CancellationToken cancel) =>
-        new(new(client, () => AlarmsAsync(cancel)), span, filter, cancel) { HidesOwn = hidesOwn };
+    /// <summary>Creates a run, with the URL parameter <c>own</c>.</summary>
+    public DashboardRun Run(SearchSpan span, string? filter, string? own, CancellationToken cancel) =>
+        new(new(client, () => AlarmsAsync(cancel)), span, filter, cancel) { Own = own };
 
     /// <summary>Returns the alarms, or null if they are unknown. Waits for a console that has just started to load them.</summary>
     public async Task<(IReadOnlyList<AlarmInfo>? All, long Evicted)> AlarmsAsync(CancellationToken cancel)

@@ -53,10 +53,9 @@ public sealed class TriagePageTests() : AlarmPages
         await page.GetByRole(AriaRole.Heading, new() { Name = "Related source addresses" }).WaitForAsync();
         await ann.CheckBothAsync("a host");
         var users = page.GetByRole(AriaRole.Region, new() { Name = "Related users" });
-        await users.GetByText("Data table").ClickAsync();
         await users.GetByRole(AriaRole.Link, new() { Name = "alice" }).ClickAsync();
         await page.GetByText("No retained alarm names this user").WaitForAsync();
-        await page.Locator("dt:text-is('Events in this range') + dd:text-is('2')").WaitForAsync();
+        await page.Locator("dt:text-is('Events in this range') + dd a:text-is('2')").WaitForAsync();
 
         foreach (var (path, text) in new[] { ("address?value=x", "not an IP address"), ("user?value=eve", "No events in this time") })
         {

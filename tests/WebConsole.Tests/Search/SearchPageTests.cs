@@ -67,7 +67,7 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         await open.CheckBothAsync("a sorted table");
 
         var csv = await ExportAsync("CSV, these columns");
-        Assert.Equal((121, "time,source.port,user.name,message", "9"), (csv.Length, csv[0], csv[1].Split(',')[1]));
+        Assert.Equal((121, "\uFEFFtime,source.port,user.name,message", "9"), (csv.Length, csv[0], csv[1].Split(',')[1]));
         var json = new EventFields((await ExportAsync("JSON Lines, these columns"))[0]);
         Assert.Equal(csv[1], string.Join(',', json.All.Select(value => value.Value)));
 

@@ -6,7 +6,9 @@ public sealed class UserZoneTests
     private readonly UserZone _zone = new();
 
     [Theory]
-    [InlineData("today", "2026-12-01T23:00:00Z", "2026-12-02 00:00:00")]
+    [InlineData("today", "today@Europe/Berlin", "today")]
+    [InlineData("today 08:00", "2026-12-02T07:00:00Z", "2026-12-02 08:00:00")]
+    [InlineData("today@Asia/Tokyo", "today@Asia/Tokyo", "2026-12-01 16:00:00")]
     [InlineData("2026-07-01 08:00", "2026-07-01T06:00:00Z", "2026-07-01 08:00:00")]
     [InlineData("2026-07-01 08:00 -01:00", "2026-07-01 08:00 -01:00", "2026-07-01 11:00:00")]
     [InlineData("2026-10-25T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-25 02:30:00 +02:00")]
@@ -16,6 +18,14 @@ public sealed class UserZoneTests
     {
         _zone.Choose("browser:Europe/Berlin");
         Assert.Equal((url, shown), (_zone.ToUrl(typed, Now), _zone.FromUrl(url, Now)));
+    }
+
+    [Fact]
+    public void An_error_names_the_times_as_they_were_typed()
+    {
+        _zone.Choose("America/New_York");
+        var error = SearchSpan.ErrorIn(_zone.ToUrl("2027-01-04 12:00", Now), _zone.ToUrl("2027-01-04 09:00", Now), null, Now, _zone);
+        Assert.Matches("12:00:00.*09:00:00 America/New_York", error);
     }
 
     [Theory]

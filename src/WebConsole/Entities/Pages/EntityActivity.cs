@@ -5,12 +5,12 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Entities.Pages;
 
 /// <summary>What the archive knows about an address, host or user. A property is null until its search is confirmed.</summary>
-internal sealed class EntityActivity(UserClient client, EntityType type, string value, SearchSpan span)
+internal sealed class EntityActivity(UserClient client, EntityType type, string value, SearchSpan span, string? own)
 {
     private const int EventsShown = 20, RelatedShown = 8;
 
-    /// <summary>Gets the condition for the entity's events.</summary>
-    public string Where { get; } = type.ConditionFor(value);
+    /// <summary>Gets the entity's events in the range.</summary>
+    public EventSelection Events { get; } = new(type.ConditionFor(value), span, own);
 
     /// <summary>Gets the time range.</summary>
     public SearchSpan Span => span;
@@ -37,7 +37,7 @@ internal sealed class EntityActivity(UserClient client, EntityType type, string 
     public IReadOnlyList<EventFields>? Last { get; private set; }
 
     /// <summary>Gets the other entities that occur most often in the events of the range.</summary>
-    public List<ChartData> Related { get; } = [];
+    public List<(string Field, ChartData Chart)> Related { get; } = [];
 
     /// <summary>Returns a GeoIP label of the address, such as <c>country</c>, from the latest loaded event that has it.</summary>
     public string? Label(string name) => (
@@ -62,10 +62,10 @@ internal sealed class EntityActivity(UserClient client, EntityType type, string 
         async Task<IReadOnlyList<EventFields>?> EventsAsync(SearchRequest request) =>
             (await SearchAsync(request))?.Json is { } json ? EventFields.In(json) : null;
 
-        var ever = new SearchRequest { Kind = SearchKind.Events, Where = Where, Clock = SearchClock.Event, IsUrgent = true, Limit = 1 };
-        var inRange = span.Select(new() { Where = Where, IsUrgent = true });
-        if (await SearchAsync(inRange with { Kind = SearchKind.Times, Step = (long)span.Step.TotalSeconds }) is not { } times) return;
-        var counts = EventCounts.Fill(times.Json!.Value, span.Since, span.Until, span.Step);
+        var (inRange, axis) = (Events.Select(new() { IsUrgent = true }), new TimeAxis(span));
+        var ever = inRange with { Since = null, Until = null, Clock = SearchClock.Event, Limit = 1 };
+        if (await SearchAsync(axis.Count(inRange)) is not { } times) return;
+        var counts = axis.Read(times.Json!.Value);
         (Count, Chart) = (counts.Sum(part => part.Count), ChartOf(counts));
         Recent = Count == 0 ? [] : await EventsAsync(inRange with { Kind = SearchKind.Events, NewestFirst = true, Limit = EventsShown });
         foreach (var other in Count == 0 ? [] : EntityType.All)
@@ -82,20 +82,16 @@ internal sealed class EntityActivity(UserClient client, EntityType type, string 
 
     private ChartData ChartOf(IReadOnlyList<TimeCount> counts)
     {
-        ChartPoint Point(TimeCount part)
-        {
-            var (since, until) = (part.Start < span.Since ? span.Since : part.Start, part.Start + span.Step);
-            var counted = span with { Since = since, Until = until > span.Until ? span.Until : until };
-            return new("", part.Count, SearchLink.In(Where, counted), part.Start);
-        }
-
-        return new(ChartKind.Columns, "Events over time", [new("Events", [.. counts.Select(Point)])]) { Step = span.Step };
+        var points = counts.Select(one => new ChartPoint("", one.Count, Events.Link(part: one.Part), one.Start));
+        return new(ChartKind.Columns, "Events over time", [new("Events", [.. points])]) { Step = span.Step };
     }
 
     private void AddRelated(EntityType other, IReadOnlyList<ValueCount> values)
     {
+        var (name, hasTwin) = (other.Fields[0], Conditions.TwinsIn(values.Select(one => one.Value)));
         var points = values.Where(one => other != type || one.Value != value).Take(RelatedShown)
-            .Select(one => new ChartPoint(one.Value, one.Count, EntityType.LinkTo(new(other.Fields[0], one.Value), span))).ToList();
-        if (points.Count > 0) Related.Add(new(ChartKind.Bars, other.Plural, [new("Events", points)]));
+            .Select(one => new ChartPoint(one.Value, one.Count, Events.Link(Conditions.Equal(name, one.Value, hasTwin(one.Value)))))
+            .ToList();
+        if (points.Count > 0) Related.Add((name, new(ChartKind.Bars, other.Plural, [new("Events", points)])));
     }
 }

@@ -23,7 +23,7 @@ internal sealed class OverviewRuns(TimeProvider time)
             var now = time.GetUtcNow();
             if (_runs.TryGetValue(limit ?? "", out var run) && (!IsDone(run) || now - run.Span.Until < AgeLimit(run))) return run;
             if (_runs.Count == MaxRuns) _runs.Clear();
-            run = _runs[limit ?? ""] = dashboards.Run(new(now.AddDays(-1), now), null, default);
+            run = _runs[limit ?? ""] = dashboards.Run(new(now.AddDays(-1), now), filter: null, own: null, default);
             foreach (var panel in Panels) _ = run.ResultAsync(panel);
             return run;
         }

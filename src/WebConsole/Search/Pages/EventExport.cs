@@ -99,6 +99,9 @@ internal static class EventExport
         }
     }
 
+    /// <summary>Returns the first line of a CSV file. Without the byte order mark, Excel does not read UTF-8.</summary>
+    internal static string HeaderOf(IEnumerable<string> cells) => $"\uFEFF{string.Join(',', cells)}\n";
+
     /// <summary>Returns the text of an event in each column.</summary>
     internal static IEnumerable<string> Cells(EventFields one, string[] columns, SearchClock clock) => columns.Select(name =>
         Derived(one, name, columns, clock) ?? string.Join(' ', one.All.Where(value => value.Name == name).Select(value => value.Value)));
@@ -132,6 +135,6 @@ internal static class EventExport
     {
         context.Response.ContentType = isTable ? "text/csv; charset=utf-8" : "application/jsonl; charset=utf-8";
         context.Response.Headers.ContentDisposition = $"attachment; filename=\"events.{(isTable ? "csv" : "jsonl")}\"";
-        return isTable ? context.Response.WriteAsync(string.Join(',', columns) + "\n") : Task.CompletedTask;
+        return isTable ? context.Response.WriteAsync(HeaderOf(columns)) : Task.CompletedTask;
     }
 }

@@ -10,8 +10,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
-internal sealed class SearchResults(UserClient client, UserQuery query, SearchSpan span, EventLayout layout, bool hidesOwn = false)
-    : IDisposable
+internal sealed class SearchResults(UserClient client, UserQuery query, EventSelection selection, EventLayout layout) : IDisposable
 {
     /// <summary>The most events that the page shows.</summary>
     public const int MaxRows = 1000;
@@ -19,13 +18,18 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     private const int PageSize = 50;
 
     private readonly CancellationTokenSource _running = new();
-    private SearchRequest _request = span.Select(new() { Where = query.Condition });
+    private SearchRequest _request = selection.Span.Select(new() { Where = query.Condition });
     private string? _next;
     private bool _isFull;
     private Action? _changed;
     private int _searches;
 
-    public SearchSpan Span => span;
+    public EventSelection Selection => selection;
+
+    public SearchSpan Span => selection.Span;
+
+    /// <summary>Gets how many of Massif's own events a search that found nothing has hidden.</summary>
+    public long HiddenMatches { get; private set; }
 
     public Highlighter Highlighter { get; } = Highlighter.Of(query.Condition);
 
@@ -92,7 +96,7 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
         IsLoadingMore = false;
     });
 
-    private SearchRequest Visible(SearchRequest request) => hidesOwn ? request with { Where = OwnEvents.Hide(request.Where) } : request;
+    private SearchRequest Visible(SearchRequest request) => request with { Where = selection.Visible(request.Where) };
 
     private async Task RunAsync(Func<CancellationToken, Task> load)
     {
@@ -108,21 +112,27 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
 
     private async Task DescribeAsync(SearchAnswer first, Action changed, CancellationToken cancel)
     {
-        Coverage = await SearchCoverage.OfAsync(client, first, span, cancel);
+        Coverage = await SearchCoverage.OfAsync(client, first, Span, cancel);
         changed();
         if (query.Plan is not null) return;
-        var step = (long)span.Step.TotalSeconds;
-        var answer = await SearchAsync(_request with { Kind = SearchKind.Times, Step = step, Limit = 1000 }, cancel);
-        if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
+        var axis = new TimeAxis(Span);
+        var answer = await SearchAsync(axis.Count(_request), cancel);
+        if (answer.Json is { } times) Times = axis.Read(times);
         else CountError = answer.Error;
         changed();
     }
 
     private async Task ExplainAsync(SearchAnswer first, Action changed, CancellationToken cancel)
     {
-        // If the query selects Massif's own events, they still count where a further search leaves out that term.
-        var hides = hidesOwn && !OwnEvents.AreSelectedBy(query.Condition);
-        var check = new ResultCheck((one, end) => client.SearchAsync(hides ? Visible(one) : one, end));
+        if (!selection.HasOwn && (Events is [] || Views is { Table.Rows.Count: 0 }))
+        {
+            var own = new SearchRequest { Kind = SearchKind.Count, Where = Conditions.And(OwnEvents.Only, query.Condition) };
+            HiddenMatches = (await client.SearchAsync(Span.Select(own), cancel)).Read()?.Count ?? 0;
+            changed();
+            if (HiddenMatches > 0) return; // That is the explanation.
+        }
+
+        var check = new ResultCheck((one, end) => client.SearchAsync(Visible(one), end));
         Advice = await check.ExplainAsync(KnownValues.AddHints(query), _request, first, cancel);
         changed();
     }
@@ -130,10 +140,10 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     private async Task<SearchAnswer?> LoadRowsAsync(StagePlan plan, CancellationToken cancel)
     {
         var isGrouped = plan.Stages.Any(stage => stage.Aggregates.Count > 0);
-        _request = span.Table(query.Condition, plan, isGrouped ? ResultTable.MaxRows : MaxRows);
+        _request = Span.Table(query.Condition, plan, isGrouped ? ResultTable.MaxRows : MaxRows);
         var answer = await SearchAsync(
-            _request, cancel, rows => Views = new(new(plan, ApiJson.TryRead<SearchResponse>(rows)!), span));
-        if (answer.Read() is { } response) Views = new(new(plan, response), span);
+            _request, cancel, rows => Views = new(new(plan, ApiJson.TryRead<SearchResponse>(rows)!, selection), Span));
+        if (answer.Read() is { } response) Views = new(new(plan, response, selection), Span);
         else Failure = answer;
         return Failure is not null ? null : answer;
     }

@@ -32,7 +32,7 @@ internal static class TableExport
 
         response.ContentType = isCsv ? "text/csv; charset=utf-8" : "application/jsonl; charset=utf-8";
         response.Headers.ContentDisposition = $"attachment; filename=\"rows{string.Concat(notes)}.{(isCsv ? "csv" : "jsonl")}\"";
-        if (isCsv) await response.WriteAsync(string.Join(',', names.Select(CsvText.Cell)) + "\n", cancel);
+        if (isCsv) await response.WriteAsync(EventExport.HeaderOf(names.Select(CsvText.Cell)), cancel);
         var lines = rows.Select(row => isCsv ? string.Join(',', names.Select(name => CsvCell(row, name))) : row.GetRawText());
         foreach (var some in lines.Chunk(100)) await response.WriteAsync(string.Join('\n', some) + "\n", cancel);
 

@@ -1,5 +1,3 @@
-using Massif.Query;
-
 namespace Massif.WebConsole;
 
 /// <summary>The intervals of a timechart in a time zone, which differ in length where the clocks change.</summary>
@@ -15,18 +13,12 @@ internal static class CalendarAxis
         List<DateTimeOffset> rows, DateTimeOffset first, DateTimeOffset last, TimeSpan step, TimeZoneInfo? zone)
     {
         if (zone is null) return null;
-        var offsets = ZoneOffsets.Of(zone);
         if (rows.Exists(time => StartOf(time) != time)) return null;
         var starts = new SortedSet<DateTimeOffset>(rows);
         for (var middle = first + (step / 2); middle < last + step; middle += step)
             if (StartOf(middle) is { } start) starts.Add(start);
         return [.. starts];
 
-        DateTimeOffset? StartOf(DateTimeOffset time)
-        {
-            var nanoseconds = long.CreateSaturating((Int128)(time - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick);
-            var start = offsets.StartOf(nanoseconds, step.Ticks * TimeSpan.NanosecondsPerTick);
-            return start is null ? null : DateTimeOffset.UnixEpoch.AddTicks(start.Value / TimeSpan.NanosecondsPerTick);
-        }
+        DateTimeOffset? StartOf(DateTimeOffset time) => TimeAxis.StartOf(time, step, zone);
     }
 }

@@ -12,6 +12,7 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
     public const int MaxSeries = 10, MaxBars = 25;
 
     private const int MaxIntervals = 2_100, MaxBarSeries = 4, MaxLabel = 300;
+    private const int MaxLinks = 3_000; // The page gets a URL for each point, and nobody can hit one among more.
 
     /// <summary>Returns the chart to show unless the user chooses; null for a table.</summary>
     public static ChartKind? DefaultFor(ResultTable table) => table.Columns.Where(one => one.Role != "value").ToList() switch
@@ -42,8 +43,8 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
         var isOrdered = keys is [{ IsNumber: true } or { IsTime: true }] && table.Rows.Count <= limit;
         isOrdered |= table.Plan.Stages.Last(stage => stage.Name == "sort" || stage.Aggregates.Count > 0).Name is "sort" or "top" or "rare";
         var rows = table.Rows.OrderByDescending(row => isOrdered ? 0 : NumberOf(row, values[0])).Take(limit).ToList();
-        var series = values.Take(MaxBarSeries)
-            .Select(name => new ChartSeries(name, [.. rows.Select(row => new ChartPoint(LabelOf(row, keys), NumberOf(row, name)))]));
+        var series = values.Take(MaxBarSeries).Select(name => new ChartSeries(
+            name, [.. rows.Select(row => new ChartPoint(LabelOf(row, keys), NumberOf(row, name), table.Links?.LinkTo(row, name)))]));
         return new(
             Create(ChartKind.Bars, values, keys, series),
             [
@@ -71,6 +72,7 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
         if (rows.Select(one => one.Time).Except(times).Any()
             || groups.Exists(same => same.DistinctBy(one => one.Time).Count() < same.Count()))
             return new(null, ["A chart over time needs one row for each interval and group."]);
+        var links = (long)times.Count * Math.Min(limit, groups.Count * values.Count) <= MaxLinks ? table.Links : null;
         var series = groups
             .OrderByDescending(same => same.Select(one => Math.Abs(NumberOf(one.Row, values[0]))).Where(double.IsFinite).Sum())
             .SelectMany(same => values.Select(name => SeriesOf(same.ToDictionary(), name))).Take(limit);
@@ -83,10 +85,13 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
 
         ChartSeries SeriesOf(Dictionary<DateTimeOffset, JsonElement> own, string name) => new(
             keys is [] ? name : LabelOf(own.Values.First(), keys) + (values.Count > 1 ? $": {name}" : ""),
-            [.. times.Select(at => new ChartPoint("", own.TryGetValue(at, out var row) ? NumberOf(row, name) : double.NaN, Time: at))]);
+            [.. times.Select(at => own.TryGetValue(at, out var row)
+                ? new ChartPoint("", NumberOf(row, name), links?.LinkTo(row, name), at)
+                : new ChartPoint("", double.NaN, Time: at))]);
     }
 
-    private static SearchClock? ClockOf(string? timeField) => timeField switch
+    /// <summary>Returns the clock whose times a field has; null for any other field.</summary>
+    public static SearchClock? ClockOf(string? timeField) => timeField switch
     {
         "@timestamp" or "_time" => SearchClock.Event,
         "event.created" => SearchClock.Arrival,

@@ -23,7 +23,7 @@ public sealed partial class ResultTable
 
     private const int MaxColumns = 50;
 
-    internal ResultTable(StagePlan plan, SearchResponse response)
+    internal ResultTable(StagePlan plan, SearchResponse response, EventSelection? events = null)
     {
         (Plan, Rows, HasMore) = (plan, response.Rows ?? [], response.More == true);
         Step = response.Span is { } seconds ? TimeSpan.FromMilliseconds(Math.Round(seconds * 1000)) : null;
@@ -43,6 +43,7 @@ public sealed partial class ResultTable
         Notes = [.. response.Notes?.Select(note => note.Text) ?? []];
         if (HasMore) Notes.Add($"The result is truncated after row {Text.Count(Rows.Count)}.");
         if (names.Count > MaxColumns) Notes.Add($"Only {MaxColumns} of {Text.Count(names.Count)} columns are shown.");
+        Links = events is null ? null : RowEvents.Of(this, events);
     }
 
     internal StagePlan Plan { get; }
@@ -58,6 +59,12 @@ public sealed partial class ResultTable
     internal TimeSpan? Step { get; }
 
     internal bool HasMore { get; }
+
+    /// <summary>Gets the links from its rows to their events; null if there are none.</summary>
+    internal RowEvents? Links { get; }
+
+    /// <summary>Gets the URL of the events behind <see cref="Number"/>; null if there is none.</summary>
+    internal string? NumberLink => (Rows, Columns) is ([var row], [var only]) ? Links?.LinkTo(row, only.Name) : null;
 
     /// <summary>Gets whether each row is an event, with more fields than the columns show.</summary>
     internal bool HasEvents { get; }

@@ -59,7 +59,7 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
     public async Task<SourceView> RunAsync(UserClient client, DateTimeOffset now, CancellationToken cancel)
     {
         SearchAnswer? first = null;
-        var caveats = new List<string>();
+        var (caveats, axis) = (new List<string>(), new TimeAxis(Span));
         var all = new SearchRequest { Where = Where, Since = Span.Since, Until = Span.Until };
         var generic = all with { Where = WhereUnparsed };
         var lately = all with { Since = now - SourceNotices.Recent, Until = null, Clock = SearchClock.Arrival }; // A late source sends too.
@@ -96,11 +96,8 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
             return answer.Json is null ? throw new IOException(answer.Error) : answer;
         }
 
-        async Task<IReadOnlyList<TimeCount>> TimesAsync(SearchRequest request)
-        {
-            var answer = await SearchAsync(request with { Kind = SearchKind.Times, Step = (long)Span.Step.TotalSeconds });
-            return EventCounts.Fill(answer.Json!.Value, Span.Since, Span.Until, Span.Step);
-        }
+        async Task<IReadOnlyList<TimeCount>> TimesAsync(SearchRequest request) =>
+            axis.Read((await SearchAsync(axis.Count(request))).Json!.Value);
 
         async Task<List<EventFields>> NewestAsync(SearchRequest request, int limit)
         {
@@ -159,9 +156,6 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
         return new(ChartKind.Columns, "Events over time", series) { Step = Span.Step };
 
         ChartSeries Series(string name, IEnumerable<TimeCount> counts, string where) =>
-            new(name, [.. counts.Select(one => new ChartPoint("", one.Count, Link(where, one.Start, one.Start + Span.Step), one.Start))]);
-
-        string Link(string where, DateTimeOffset start, DateTimeOffset end) =>
-            SearchLink.To(where, start < Span.Since ? Span.Since : start, end > Span.Until ? Span.Until : end);
+            new(name, [.. counts.Select(one => new ChartPoint("", one.Count, SearchLink.In(where, one.Part), one.Start))]);
     }
 }
