@@ -42,6 +42,7 @@ internal static class TopLevelCommands
         ]),
         ("Configure parsing, detection, and outputs",
         [
+            ("config", ConfigCommand.Create),
             ("get", GetCommand.Create),
             ("rules", RulesCommand.Create),
             ("intel", IntelCommand.Create),

@@ -83,13 +83,15 @@ public static class RuleFileEdit
     }
 
     /// <summary>Returns by ID the lines that <see cref="Copy"/> replaces, indented by two spaces; null on error.</summary>
-    public static Dictionary<string, string>? BodiesOf(string text)
+    /// <param name="text">The file.</param>
+    /// <param name="withComments">Whether a rule begins with the comment right above it.</param>
+    public static Dictionary<string, string>? BodiesOf(string text, bool withComments = false)
     {
         if (ReadItems("rules", text, new()) is not { } file) return null;
         return file.Items.DistinctBy(item => item.Id).ToDictionary(item => item.Id, item =>
         {
             var (start, count) = BodyOf(file.Lines, item);
-            return Moved(string.Join('\n', file.Lines.GetRange(start, count)), Indent - file.Indent);
+            return Moved(string.Join('\n', file.Lines[(withComments ? item.Start : start)..(start + count)]), Indent - file.Indent);
         });
     }
 

@@ -22,17 +22,4 @@ internal static class AssetOperations
 
     public static RulesDecision Replacing(string applied, string text) =>
         new(PackedText.Pack(text.ReplaceLineEndings("\n").TrimEnd() + "\n"), RulesDecision.HashOf(applied));
-
-    /// <summary>Replaces the assets with those of a file. Returns null if the domain has that text already.</summary>
-    public static async Task<ChangeResult?> ApplyAsync(OperationContext context, string path, bool isDryRun, CancellationToken cancel)
-    {
-        var errors = new ConfigErrors();
-        if (YamlDocument.ReadText(path, errors) is not { } text || AssetReader.Parse(path, text, errors) is not { } assets)
-            throw Failure.Of(errors.Items);
-        var current = await AssetClient.ReadTextAsync(context.Cores, cancel);
-        var decision = Replacing(current.Text, text);
-        if (decision.Rules == current.Text) return null;
-        if (!isDryRun) await context.DecideAsync(DecisionKind.Assets, decision.ToString(), cancel);
-        return new([.. AssetChanges.Between(AssetClient.Parse(current) ?? Assets.None, assets).Select(ChangeWording.Of)]);
-    }
 }

@@ -13,8 +13,8 @@ internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, st
     /// <summary>Validates a text; an empty one removes the configuration. Errors name <paramref name="file"/>.</summary>
     public static FleetPlan Create(FleetOverview fleet, string target, string file, string text)
     {
-        text = string.IsNullOrWhiteSpace(text) ? "" : text.Replace("\r\n", "\n", StringComparison.Ordinal).TrimEnd() + "\n";
-        text = CentralMeaning.Mark(text, fleet.State.Configurations.Where(one => one.Target == target).Select(one => one.Text));
+        var revisions = fleet.State.Configurations.Where(one => one.Target == target).Select(one => one.Text);
+        text = CentralMeaning.Mark(LineDiff.Normalize(text), revisions);
         var newest = fleet.State.Newest(target);
         var edit = new ConfigurationEdit(target, newest?.Revision ?? 0, text);
         FleetOperations.Check(new(edit));

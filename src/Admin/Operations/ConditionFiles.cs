@@ -34,12 +34,18 @@ internal static class ConditionFiles
     public static string AdmitOutputs(OutputList present, string text)
     {
         var errors = new ConfigErrors();
+        var admitted = AdmitOutputs(present, "outputs", text, errors);
+        return errors.None ? admitted : throw Failure.Invalid(errors.Items.Select(error => $"where: {error.Message}."));
+    }
+
+    /// <summary>The same for a file, whose refused conditions become errors.</summary>
+    public static string AdmitOutputs(OutputList present, string file, string text, ConfigErrors errors)
+    {
         var conditions = from output in OutputList.Parse("outputs", text, new())?.Outputs ?? []
                          where output.Where is not null
                          select new Written(output.Name, output.Map, "where", typed => AdmitOutput(output.Content, typed));
-        var admitted = Admit("outputs", text, conditions, errors, one =>
+        return Admit(file, text, conditions, errors, one =>
             present.Outputs.Where(old => old.Name == one.Owner).Select(old => old.Where?.Trim()).OfType<string>());
-        return errors.None ? admitted : throw Failure.Invalid(errors.Items.Select(error => $"where: {error.Message}."));
     }
 
     private static void RefuseSchedules(string file, string text, RuleSet rules, string stored, ConfigErrors errors)

@@ -64,6 +64,9 @@ internal sealed class DomainSession : OperationContext, IDisposable
     /// <summary>Gets or sets the rules of the tenant as they were read last; null in the default tenant.</summary>
     public TenantRuleFiles? TenantRules { get; set; }
 
+    /// <summary>Gets or sets where decisions that need approval are collected; null if the first one ends the operation.</summary>
+    public List<SignedText>? Proposals { get; set; }
+
     /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
     public bool IsUnsupported { get; private set; }
 
@@ -195,11 +198,22 @@ internal sealed class DomainSession : OperationContext, IDisposable
 
     protected override (string Id, Key Key) SignerOf(string kind) => ReadKey();
 
+    protected override bool TryCollectProposal(string kind, string text)
+    {
+        if (Proposals is null || ProposalOf(kind, text) is not { } proposal) return false;
+        Proposals.Add(proposal);
+        return true;
+    }
+
     protected override void ProposeIfRequired(string kind, string text)
     {
+        if (ProposalOf(kind, text) is { } proposal) throw ProposalFile.Create(this, proposal);
+    }
+
+    private SignedText? ProposalOf(string kind, string text)
+    {
         var (id, key) = ReadKey();
-        if (NeedsApproval(kind, id))
-            throw ProposalFile.Create(this, SignedText.Propose(View!, kind, id, key, TimeProvider.System.GetUtcNow(), text, Notes));
+        return NeedsApproval(kind, id) ? SignedText.Propose(View!, kind, id, key, TimeProvider.System.GetUtcNow(), text, Notes) : null;
     }
 
     // Clients follow new keys in memory. The session's own description changes only when it is asked to catch up.

@@ -69,6 +69,7 @@ internal abstract class OperationContext
     /// <summary>Signs a decision, and waits until f + 1 cores have applied it.</summary>
     public async Task DecideAsync(string kind, string text, CancellationToken cancel)
     {
+        if (!IsDryRun && TryCollectProposal(kind, text)) return;
         if (!IsDryRun) ProposeIfRequired(kind, text);
         var began = TimeProvider.System.GetUtcNow();
         if (await SubmitAsync(kind, text, cancel) is [_, ..] errors) throw Failure.NotDone(errors);
@@ -119,6 +120,9 @@ internal abstract class OperationContext
 
     /// <summary>Returns who signs a kind of decision, and fails if the user may not. The context owns the key.</summary>
     protected abstract (string Id, Key Key) SignerOf(string kind);
+
+    /// <summary>Keeps a decision that needs approval for a proposal file with several, if this context collects them.</summary>
+    protected virtual bool TryCollectProposal(string kind, string text) => false;
 
     /// <summary>Writes a proposal and fails with <see cref="FailureKind.NeedsApproval"/>, if this context can and must.</summary>
     protected virtual void ProposeIfRequired(string kind, string text)

@@ -75,13 +75,23 @@ internal sealed record TenantRuleFiles(string Shared, string SharedDecided, stri
     private static HashSet<string> IdsIn(string file) => file.Length == 0 ? [] : [.. RuleFileEdit.BodiesOf(file)!.Keys];
 
     /// <summary>Returns a file in which each rule begins on a line of its own; empty if it has no rules.</summary>
-    private static string AsBlocks(string rules)
+    public static string AsBlocks(string rules) => AsBlocks(rules, out _);
+
+    /// <summary>The same, with the text of each rule.</summary>
+    public static string AsBlocks(string rules, out Dictionary<string, string> bodies)
     {
         var file = PackedText.Unpack(rules, out _) ?? rules;
+        bodies = [];
         if (file is "" or RulesDecision.NoRules) return "";
-        if (RuleFileEdit.BodiesOf(file) is not null) return file;
-        var errors = new ConfigErrors();
-        var parsed = RuleFile.ParsePartial("rules", file, errors) ?? throw Failure.Of(errors.Items, FailureKind.NotDone);
-        return Head + RuleFileWriter.Items(parsed.Rules.Select(rule => rule.Definition));
+        if (RuleFileEdit.BodiesOf(file) is not { } found)
+        {
+            var errors = new ConfigErrors();
+            var parsed = RuleFile.ParsePartial("rules", file, errors) ?? throw Failure.Of(errors.Items, FailureKind.NotDone);
+            file = Head + RuleFileWriter.Items(parsed.Rules.Select(rule => rule.Definition));
+            found = RuleFileEdit.BodiesOf(file)!;
+        }
+
+        bodies = found;
+        return file;
     }
 }

@@ -13,6 +13,9 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
 {
     private const int MaxDetailLines = 100;
 
+    /// <summary>Gets the proposals that precede this one in its file.</summary>
+    public IEnumerable<SignedText> Earlier { get; init; } = [];
+
     /// <summary>Returns the text as its author wrote it.</summary>
     public static string Unpack(string kind, string text) => kind switch
     {
@@ -63,7 +66,9 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
                     throw context.Unknown("the response policy");
                 if (PolicyDecision.Parse(signed, errors) is not { } replacement) return null;
                 CheckBase($"{replacement.Replaces}", $"{response.Revision}");
-                var known = await AssetClient.ReadAsync(client, cancel) ?? Massif.Query.Assets.None;
+                var known = (Earlier.LastOrDefault(one => one.Kind == DecisionKind.Assets) is { } first
+                    ? AssetReader.Parse("proposal", Unpack(first.Kind, first.Text), errors)
+                    : await AssetClient.ReadAsync(client, cancel)) ?? Massif.Query.Assets.None;
                 return PolicyReader.Parse("proposal", text, known, errors) is { } policy ? PolicyFile.Describe(policy) : null;
             case DecisionKind.Diversity:
                 if (await DiversityClient.ReadAsync(client, cancel) is not { } images) throw context.Unknown("the image pool");

@@ -20,6 +20,10 @@ internal static class LineDiff
         }
     }
 
+    /// <summary>Returns a text with line feeds, and one at its end, so that it does not matter which editor saved it.</summary>
+    public static string Normalize(string text) =>
+        string.IsNullOrWhiteSpace(text) ? "" : text.Replace("\r\n", "\n", StringComparison.Ordinal).TrimEnd() + "\n";
+
     private static string[] Split(string text) => text.Length == 0 ? [] : text.TrimEnd('\n').Split('\n');
 
     private static List<(char Sign, string Line)> Align(string[] before, string[] after)

@@ -24,10 +24,16 @@ internal static class AssetCommand
         var command = new Command("apply", "Replace the domain's assets with those of a file.") { file, dryRun };
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
-            var result = await AssetOperations.ApplyAsync(session, parse.GetValue(file)!, parse.GetValue(dryRun), cancel);
-            if (result is not null) session.Print(result);
-            if (result is null) session.Say("The assets are unchanged.");
-            else if (parse.GetValue(dryRun)) session.Say("Dry run: nothing was applied.");
+            var set = new ConfigSet();
+            if (await set.PlanAsync(session, set.Assets, parse.GetValue(file)!, cancel, set.Policy) is not { } change)
+            {
+                session.Say("The assets are unchanged.");
+                return;
+            }
+
+            if (!parse.GetValue(dryRun)) await change.DecideAsync(cancel);
+            session.Print(new(change.Lines));
+            if (parse.GetValue(dryRun)) session.Say("Dry run: nothing was applied.");
         }).WithExamples("massif asset apply assets.yaml", "massif asset apply assets.yaml --dry-run");
     }
 

@@ -10,6 +10,8 @@ namespace Massif.Cli;
 /// <summary><c>massif output</c>: what goes to which SIEM, queue or file.</summary>
 internal static class OutputCommand
 {
+    private const string Agreed = "The cores have agreed on it. See: massif output ls";
+
     /// <summary>Makes the command with all others below it.</summary>
     public static Command Create()
     {
@@ -27,24 +29,6 @@ internal static class OutputCommand
             "massif output add archive --to file path=/var/log/massif/events.jsonl",
             "massif output add night --to mail address=soc@example.org",
             "massif output ls");
-    }
-
-    /// <summary>Reads a file of outputs, and adds <c>send</c> to those that can only send incidents: the cores assume events.</summary>
-    internal static string ReadFile(string file)
-    {
-        var errors = new ConfigErrors();
-        var text = YamlDocument.ReadText(file, errors) ?? throw Failure.Of(errors.Items);
-        if (OutputList.Parse(file, text, new()) is not { } list || !list.Outputs.Any(LacksSend)) return text;
-
-        var send = new Dictionary<string, string?> { ["send"] = "incidents" };
-        var outputs = list.Outputs.Select(output => $"  - {YamlText.Of(output.Map, 4, LacksSend(output) ? send : null)}\n");
-        var replaces = list.Replaces is { } hash ? $"replaces: {YamlText.Quoted(hash)}\n" : "";
-        text = $"{replaces}outputs:\n{string.Concat(outputs)}";
-        // The lines of this text are not those of the file.
-        return OutputEdit.Check(file, text, errors)?.Text
-            ?? throw Failure.Of(errors.Items.Select(error => error with { Line = 0 }).ToList());
-
-        static bool LacksSend(OutputDefinition one) => !one.Map.Has("send") && ContentFor([one.To.Text("kind")]) == "incidents";
     }
 
     private static Command Add()
@@ -105,11 +89,12 @@ internal static class OutputCommand
             if (parse.GetValue(gateway) is null && gateways.Count > 1)
                 throw Failure.Invalid("There are several gateways: add --gateway ID");
             var destination = parse.GetValue(to)!;
+            var usual = FormatKinds.IsIdmef(parse.GetValue(format)) ? "alarms" : OutputConfig.ContentFor(destination[0]);
             var settings = new List<(string, string)>
             {
                 ("name", id),
                 ("gateway", parse.GetValue(gateway) ?? gateways[0].Id),
-                ("send", parse.GetValue(send) ?? (FormatKinds.IsIdmef(parse.GetValue(format)) ? "alarms" : ContentFor(destination))),
+                ("send", parse.GetValue(send) ?? usual),
             };
             if (parse.GetValue(where) is { } condition) settings.Add(("where", condition));
             if (parse.GetValue(format) is { } form) settings.Add(("format", form));
@@ -153,7 +138,7 @@ internal static class OutputCommand
             if (id is null == (destination.Length == 0)) throw Failure.Invalid("Specify an output, or describe one with --to.");
             if (OddOne(destination) is { } odd) throw Failure.Invalid($"\"{odd}\" is not KEY=VALUE.");
 
-            if (id is null) return await OutputTrial.RunAsync(parse, destination, ContentFor(destination), cancel);
+            if (id is null) return await OutputTrial.RunAsync(parse, destination, OutputConfig.ContentFor(destination[0]), cancel);
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var output = OutputOperations.Find(await OutputOperations.ReadAsync(session, cancel), id);
             return await OutputTrial.RunAsync(parse, output.In(session.View!.Tenant), cancel);
@@ -175,7 +160,11 @@ internal static class OutputCommand
     {
         return new Command("show", "Print all output definitions for \"massif output apply\".")
             .Bind(async (parse, session, cancel) =>
-                parse.InvocationConfiguration.Output.Write(OutputEdit.Show(await OutputOperations.ReadAsync(session, cancel))))
+            {
+                var set = new ConfigSet();
+                await set.LoadAsync(session, cancel, set.Outputs);
+                await parse.InvocationConfiguration.Output.WriteAsync(set.Outputs.Export());
+            })
             .WithExamples("massif output show > outputs.yaml");
     }
 
@@ -186,8 +175,13 @@ internal static class OutputCommand
         {
             file,
         };
-        command.Bind((parse, session, cancel) =>
-            ChangeAsync(session, _ => ReadFile(parse.GetValue(file)!), cancel, parse.GetValue(file)));
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var set = new ConfigSet();
+            var change = await set.PlanAsync(session, set.Outputs, parse.GetValue(file)!, cancel);
+            if (change is not null) await change.DecideAsync(cancel);
+            session.Show(change is null ? "The outputs are unchanged." : Agreed);
+        });
         return command.WithDryRun().WithExamples("massif output apply outputs.yaml");
     }
 
@@ -238,25 +232,18 @@ internal static class OutputCommand
         return to;
     }
 
-    /// <summary>Returns what an output sends if nobody says it: some kinds can only tell people of incidents.</summary>
-    private static string ContentFor(string[] to) => YamlMap.Word(
-        DestinationKinds.All.All(kind => kind.Name != to[0]) && NotificationKinds.All.Any(kind => kind.Name == to[0])
-            ? OutputContent.Incidents
-            : OutputContent.Events);
-
     private static string? OddOne(string[] to) => to.Skip(1).FirstOrDefault(setting => setting.IndexOf('=', StringComparison.Ordinal) < 1);
 
-    private static async Task ChangeAsync(
-        DomainSession session, Func<OutputList, string> change, CancellationToken cancel, string? file = null)
+    private static async Task ChangeAsync(DomainSession session, Func<OutputList, string> change, CancellationToken cancel)
     {
         await OutputOperations.ChangeAsync(session, present => Checked(change(present)), cancel);
-        session.Show("The cores have agreed on it. See: massif output ls");
+        session.Show(Agreed);
 
-        string Checked(string text)
+        static string Checked(string text)
         {
             var errors = new ConfigErrors();
-            if (OutputEdit.Check(file ?? "outputs", text, errors) is not null) return text;
-            throw file is null ? Failure.Invalid(errors.Items.Select(OutputEdit.InOptions)) : Failure.Of(errors.Items);
+            if (OutputEdit.Check("outputs", text, errors) is not null) return text;
+            throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
         }
     }
 }

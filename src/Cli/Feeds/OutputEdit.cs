@@ -50,8 +50,5 @@ internal static class OutputEdit
         return (error with { File = option, Line = 0, Key = "" }).Explain();
     }
 
-    /// <summary>Returns the text as an operator edits it: it names the list that it replaces.</summary>
-    public static string Show(OutputList present) => Of(present, present.Outputs.Select(output => YamlText.Of(output.Map, 4)));
-
     private static string Of(OutputList present, IEnumerable<string> outputs) => present.Next(outputs);
 }

@@ -33,7 +33,6 @@ internal static class PolicyFileCommands
             if (parse.GetValue(assets) is null && DomainLocation.IsChosen(parse))
             {
                 using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-                await PolicyOperations.ReadAsync(session, cancel);
                 await CheckAsync(parse, session, path, cancel);
                 return;
             }
@@ -50,10 +49,15 @@ internal static class PolicyFileCommands
         var file = FileArgument();
         return new Command("apply", "Replace the domain's response policy.") { file }.Bind(async (parse, session, cancel) =>
         {
-            var current = await PolicyOperations.ReadAsync(session, cancel);
-            var (text, policy) = await CheckAsync(parse, session, parse.GetValue(file)!, cancel);
+            var (change, policy) = await CheckAsync(parse, session, parse.GetValue(file)!, cancel);
+            if (change is null)
+            {
+                session.Say("The response policy is unchanged.");
+                return;
+            }
+
             session.StopIfDryRun("replace the response policy with this one");
-            await session.DecideAsync(DecisionKind.Policy, new PolicyDecision(current.Revision, text).ToString(), cancel);
+            await change.DecideAsync(cancel);
             session.Say(policy.IsEnforced
                 ? "Applied. To see its effect, run: massif response status"
                 : "Applied. Its commands are only simulated until you set 'mode: enforced'.");
@@ -71,25 +75,18 @@ internal static class PolicyFileCommands
     private static Argument<string> FileArgument() => new("FILE") { Description = "The policy as YAML." };
 
     /// <summary>Checks a file against a domain and prints the result.</summary>
-    private static async Task<(string Text, ResponsePolicy Policy)> CheckAsync(
+    private static async Task<(ConfigChange? Change, ResponsePolicy Policy)> CheckAsync(
         ParseResult parse, DomainSession session, string path, CancellationToken cancel)
     {
-        var errors = new ConfigErrors();
-        var assets = await PolicyOperations.ReadAssetsAsync(session, cancel);
-        if (YamlDocument.ReadText(path, errors)?.ReplaceLineEndings("\n") is { } text
-            && PolicyReader.Parse(path, text, assets, errors, session.View) is { } policy)
-        {
-            Print(parse, policy, await RuleOperations.FindAsync(session, cancel));
-            var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always)
-                .Select(name => new ActiveContext(name));
-            foreach (var warning in await PolicyOperations.FindWarningsAsync(session, policy, contexts, cancel)) session.Say(warning);
-            if (policy.IsEnforced) WarnOfEnforcers(session, [.. contexts.Select(context => policy.EffectOf(context))]);
-            return (text, policy);
-        }
-
-        throw assets == Assets.None && errors.Items.Any(error => error.Key.Split('.', '[') is [.., "assets" or "zones", _])
-            ? Failure.Of(errors.Items).With("The domain has no assets or zones. To define them, run: massif asset apply FILE")
-            : Failure.Of(errors.Items);
+        var set = new ConfigSet();
+        var change = await set.PlanAsync(session, set.Policy, path, cancel, set.Assets);
+        var policy = set.Policy.Wanted ?? throw Failure.Invalid($"{path}: is empty");
+        Print(parse, policy, await RuleOperations.FindAsync(session, cancel));
+        var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always)
+            .Select(name => new ActiveContext(name));
+        foreach (var warning in await PolicyOperations.FindWarningsAsync(session, policy, contexts, cancel)) session.Say(warning);
+        if (policy.IsEnforced) WarnOfEnforcers(session, [.. contexts.Select(context => policy.EffectOf(context))]);
+        return (change, policy);
     }
 
     // The cores do not know the enforcers of an edge, so only the local settings can tell.

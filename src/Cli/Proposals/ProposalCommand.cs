@@ -19,9 +19,9 @@ internal static class ProposalCommand
 
     private static Command Show() => Bind(
         new("show", "Show a proposal's full text, what it would change, and who has signed it. Exits with 1 if it is invalid."),
-        async (_, session, _, proposal, cancel) =>
+        async (_, session, _, all, cancel) =>
         {
-            await ReviewAsync(session, proposal, cancel);
+            await ReviewAsync(session, all, cancel);
             return ExitCodes.Ok;
         });
 
@@ -29,18 +29,18 @@ internal static class ProposalCommand
     {
         var yes = Help.YesOption();
         var command = new Command("sign", "Show a proposal and add your signature to its file. This does not submit it.") { yes };
-        return Bind(command, async (parse, session, file, proposal, cancel) =>
+        return Bind(command, async (parse, session, file, all, cancel) =>
         {
             var (id, key) = session.ReadKey();
             var isAdmin = session.View!.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Admin);
             if (!isAdmin) throw Failure.NotDone($"You ({id}) are not an administrator.");
-            if (proposal.Signers.Contains(id)) throw Failure.NotDone($"You ({id}) have already signed this proposal.");
-            await ReviewAsync(session, proposal, cancel);
+            if (all.Any(one => one.Signers.Contains(id))) throw Failure.NotDone($"You ({id}) have already signed this proposal.");
+            await ReviewAsync(session, all, cancel);
             session.Confirm(parse.GetValue(yes));
-            var signed = ApprovalSignatures.Add(session.Domain, proposal, id, key);
-            ProposalFile.Write(file, signed);
-            var missing = CarriedProposal.For(session.Domain, signed).Refusal(session.Domain)
-                ?? await session.FindMissingForLiftAsync(signed, cancel);
+            all = [.. all.Select(one => ApprovalSignatures.Add(session.Domain, one, id, key))];
+            ProposalFile.Write(file, all);
+            var signed = all[0];
+            var missing = FindMissing(session, all) ?? await session.FindMissingForLiftAsync(signed, cancel);
             session.Show(missing is not null
                 ? $"Signed as {id}, but {missing}. Pass {file} to the next administrator."
                 : signed.PersonName is not null ? $"Signed as {id}. It has enough signatures. To apply it: massif proposal submit {file}"
@@ -59,39 +59,58 @@ internal static class ProposalCommand
         {
             force,
         };
-        return Bind(command, async (parse, session, _, proposal, cancel) =>
+        return Bind(command, async (parse, session, _, all, cancel) =>
         {
-            var lastErasure = await ProposalFollowUp.FindLastErasureAsync(session, proposal, cancel);
-            session.Print(await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
-            await ProposalFollowUp.RunAsync(session, proposal, lastErasure, cancel);
-            return DomainRestore.FindBegun(session, proposal) is { } restore
+            var areValid = all.All(one => ProposalSubmission.Error(session.Domain, one) is null);
+            if (all.Count > 1 && areValid && FindMissing(session, all) is { } rule)
+                throw new OperationException(FailureKind.NeedsApproval, $"Nothing was changed: {rule}. See: massif proposal sign");
+            foreach (var proposal in all)
+            {
+                var lastErasure = await ProposalFollowUp.FindLastErasureAsync(session, proposal, cancel);
+                session.Print(await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
+                await ProposalFollowUp.RunAsync(session, proposal, lastErasure, cancel);
+            }
+
+            return DomainRestore.FindBegun(session, all[0]) is { } restore
                 ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
                 : ExitCodes.Ok;
         });
     }
 
-    private static async Task ReviewAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    private static string? FindMissing(DomainSession session, IEnumerable<SignedText> all) =>
+        all.Select(one => CarriedProposal.For(session.Domain, one).Refusal(session.Domain)).FirstOrDefault(refusal => refusal is not null);
+
+    private static async Task ReviewAsync(DomainSession session, IReadOnlyList<SignedText> all, CancellationToken cancel)
     {
-        if (ProposalSubmission.Error(session.Domain, proposal) is { } error)
+        foreach (var (index, proposal) in all.Index())
         {
-            throw Failure.NotDone(await ProposalSubmission.WasAppliedAsync(session, proposal, cancel)
-                ? "The proposal has already been applied. See: massif history"
-                : $"The proposal is not valid: {error}.");
+            if (ProposalSubmission.Error(session.Domain, proposal) is { } error)
+            {
+                throw Failure.NotDone(await ProposalSubmission.WasAppliedAsync(session, proposal, cancel)
+                    ? "The proposal has already been applied. See: massif history"
+                    : $"The proposal is not valid: {error}.");
+            }
+
+            if (!await new ProposalView(session, proposal) { Earlier = all.Take(index) }.PrintAsync(cancel)) throw Failure.NotDone();
         }
 
-        if (!await new ProposalView(session, proposal).PrintAsync(cancel)) throw Failure.NotDone();
+        // Only the last one is on the screen at the prompt.
+        if (all.Count == 1) return;
+        var kinds = all.CountBy(one => ApprovalRules.NameOf(one.Kind)).Select(kind => $"{kind.Key} ({kind.Value})");
+        session.Show($"The file has {all.Count} decisions, all shown above: {string.Join(", ", kinds)}");
     }
 
-    private static Command Bind(Command command, Func<ParseResult, DomainSession, string, SignedText, CancellationToken, Task<int>> run)
+    private static Command Bind(
+        Command command, Func<ParseResult, DomainSession, string, IReadOnlyList<SignedText>, CancellationToken, Task<int>> run)
     {
         var file = new Argument<string>("FILE") { Description = "The proposal file." };
         command.Add(file);
         return command
             .Bind((parse, session, cancel) =>
             {
-                var proposal = ProposalFile.Read(session, parse.GetValue(file)!);
-                session.Enter(proposal.Tenant);
-                return run(parse, session, parse.GetValue(file)!, proposal, cancel);
+                var all = ProposalFile.Read(session, parse.GetValue(file)!);
+                session.Enter(all[0].Tenant);
+                return run(parse, session, parse.GetValue(file)!, all, cancel);
             })
             .WithExamples($"massif proposal {command.Name} domain-3fa85f64.proposal");
     }

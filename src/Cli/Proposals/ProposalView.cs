@@ -13,6 +13,9 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     private readonly ConfigErrors _errors = new();
     private readonly SignedText _current = CarriedProposal.For(session.Domain, proposal);
 
+    /// <summary>Gets the proposals that precede this one in its file.</summary>
+    public IEnumerable<SignedText> Earlier { get; init; } = [];
+
     /// <summary>Returns only the changes. Fails if the decision cannot be applied, or its effect is unknown.</summary>
     public async Task<IReadOnlyList<string>> PreviewAsync(CancellationToken cancel)
     {
@@ -35,6 +38,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         Print(Invariant($"Decision:   {ApprovalRules.NameOf(proposal.Kind)}, in domain {domain.Name}, epoch {proposal.Epoch}"));
         if (proposal.Tenant != DomainTenant.DefaultName) Print($"Tenant:     {proposal.Tenant}");
         Print(Invariant($"Proposed:   {proposal.Time:u} by {proposal.Operator}"));
+        if (proposal.Notes.GetValueOrDefault(DecisionNotes.Commit) is { } commit) Print($"Commit:     {commit}, as its proposer says");
         Print(Invariant($"Expires:    {proposal.Expires:u}"));
         Print($"Signed by:  {string.Join(", ", proposal.Signers.Select(WithOrganization))}");
         Print($"Needs:      {rule} ({(_current.Verify(domain) is null ? "complete" : "incomplete")})");
@@ -54,7 +58,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
 
     private Task<IEnumerable<string>?> ChangesAsync(CancellationToken cancel) => proposal.Kind == DecisionKind.Domain
         ? OfDomainAsync(cancel)
-        : new ProposalChanges(session, proposal.Kind, proposal.Text, _errors).ComputeAsync(
+        : new ProposalChanges(session, proposal.Kind, proposal.Text, _errors) { Earlier = Earlier }.ComputeAsync(
             proposal.Operator, async () => (await RuleOperations.ReadAsync(session, cancel), session.RulesRead!), cancel);
 
     private async Task<IEnumerable<string>?> OfDomainAsync(CancellationToken cancel)

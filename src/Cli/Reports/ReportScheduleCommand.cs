@@ -79,10 +79,7 @@ internal sealed class ReportScheduleCommand
     private async Task RunAsync(ParseResult parse, DomainSession session, CancellationToken cancel)
     {
         var definition = Read(parse);
-        if (definition.Search is { } search && SearchReport.ErrorIn(search) is { } error) throw Failure.Invalid($"--search: {error}");
-        if (SearchReport.ErrorIn(definition.Search ?? "", definition.Columns) is { } unfit)
-            throw Failure.Invalid($"--columns: {unfit}");
-        if (DashboardReport.ErrorIn(definition.Filter) is { } invalid) throw Failure.Invalid($"--filter: {invalid}");
+        if (ReportConfig.FindError(definition) is var (key, error)) throw Failure.Invalid($"--{key}: {error}");
         if (definition.Dashboard is { } dashboard) await DashboardCommand.FindAsync(session, dashboard, cancel);
         foreach (var hint in SearchReport.HintsFor(definition.Search ?? definition.Filter)) session.Say($"Warning: {hint}");
         var reports = (await ReportOperations.ReadAsync(session, cancel)).Reports;

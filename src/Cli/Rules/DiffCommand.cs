@@ -27,24 +27,26 @@ internal static class DiffCommand
             var after = await LoadedRules.AdmitAsync(source, parse.GetValue(file) ?? "rules", session, cancel);
             var changes = RuleChanges.Between(await RuleOperations.CompileAsync(session, cancel), after);
             Print(parse.InvocationConfiguration.Output, changes);
+            await WarnOfTuningAsync(session, cancel);
             return changes.None ? ExitCodes.Ok : ExitCodes.Failed;
         });
         return command.WithExamples("massif rules diff rules.yaml --domain /root/massif");
     }
 
+    /// <summary>A rule file cannot say that a rule is disabled, so equal files do not prove equal detection.</summary>
+    private static async Task WarnOfTuningAsync(DomainSession session, CancellationToken cancel)
+    {
+        if (session.IsRestricted || session.UsesSharedRules) return;
+        var set = new ConfigSet();
+        await set.LoadAsync(session, cancel, set.Tuning);
+        if (set.Tuning.Stored.Count == 0) return;
+        session.Show("Also in effect, and compared only by \"massif config diff\":");
+        foreach (var entry in set.Tuning.Stored) session.Show($"  {entry}");
+    }
+
     /// <summary>Prints the changes, one rule after another.</summary>
     public static void Print(TextWriter output, RuleChanges changes)
     {
-        if (changes.None) output.WriteLine("No difference.");
-        foreach (var rule in changes.Added) output.WriteLine(Output.Printable($"+ {rule.Id}: {rule.Title}"));
-        foreach (var rule in changes.Removed) output.WriteLine(Output.Printable($"- {rule.Id}: {rule.Title}"));
-        foreach (var (before, after) in changes.Changed)
-        {
-            output.WriteLine($"~ {after.Id}");
-            foreach (var (property, old, now) in RuleChanges.Differences(before, after))
-                output.WriteLine(Output.Printable($"    {property}: {Shown(old)} -> {Shown(now)}"));
-        }
+        foreach (var line in RuleLines.Of(changes).DefaultIfEmpty("No difference.")) output.WriteLine(Output.Printable(line));
     }
-
-    private static string Shown(string value) => value.Length == 0 ? "(none)" : value;
 }

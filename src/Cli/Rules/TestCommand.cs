@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Xml;
 using Massif.Admin;
 using Massif.Cep;
 
@@ -38,7 +37,7 @@ internal static class TestCommand
                 .SelectMany(text => ExampleTest.Run(text.Rules, others, parsers).Select(result => (text.File, Result: result))).ToList();
             if (parse.GetValue(json)) PrintJson(parse, texts, results);
             else Print(parse, texts, results);
-            if (parse.GetValue(junit) is { } path) WriteJUnit(path, results);
+            if (parse.GetValue(junit) is { } path) JUnitReport.Write(path, results, []);
             return results.Exists(one => one.Result.Difference is not null) ? ExitCodes.Failed : ExitCodes.Ok;
         });
         return command.WithExamples(
@@ -94,39 +93,5 @@ internal static class TestCommand
                 steps_per_byte = steps[(file, result.Rule)].First(),
             });
         }
-    }
-
-    /// <summary>Writes one test suite per rule, and one test case per example.</summary>
-    private static void WriteJUnit(string path, List<(string File, ExampleResult Result)> results)
-    {
-        using var xml = XmlWriter.Create(path, new() { Indent = true });
-        xml.WriteStartElement("testsuites");
-        foreach (var rule in results.GroupBy(one => (one.File, one.Result.Rule)))
-        {
-            xml.WriteStartElement("testsuite");
-            xml.WriteAttributeString("name", rule.Key.Rule);
-            xml.WriteAttributeString("tests", XmlConvert.ToString(rule.Count()));
-            xml.WriteAttributeString("failures", XmlConvert.ToString(rule.Count(one => one.Result.Difference is not null)));
-            foreach (var (file, result) in rule)
-            {
-                xml.WriteStartElement("testcase");
-                xml.WriteAttributeString("classname", result.Rule);
-                xml.WriteAttributeString("name", $"{file}:{result.Example.Line}");
-                xml.WriteAttributeString("file", file);
-                xml.WriteAttributeString("line", XmlConvert.ToString(result.Example.Line));
-                if (result.Difference is { } difference)
-                {
-                    xml.WriteStartElement("failure");
-                    xml.WriteAttributeString("message", Output.Printable(difference));
-                    xml.WriteEndElement();
-                }
-
-                xml.WriteEndElement();
-            }
-
-            xml.WriteEndElement();
-        }
-
-        xml.WriteEndElement();
     }
 }

@@ -72,12 +72,23 @@ internal static class DashboardCommand
         };
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
-            var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
-            if (YamlDocument.ReadText(path, errors) is not { } text
-                || Dashboard.Parse(path, text, errors, checkQueries: true) is null)
-                throw Failure.Of(errors.Items);
+            var (path, set) = (parse.GetValue(file)!, new ConfigSet());
             var target = parse.GetValue(name) ?? Path.GetFileNameWithoutExtension(path);
-            await ChangeAsync(session, target, text, parse.GetValue(version), cancel);
+            set.Dashboards.Read(path, target);
+            set.Errors.ThrowIfAny();
+            await set.LoadAsync(session, cancel, set.Dashboards);
+            if (parse.GetValue(version) is { } expected && expected != (set.Dashboards.Find(target)?.Version ?? 0))
+                throw Failure.NotDone($"Nothing was changed: the dashboard {target} has been changed. See: massif dashboard ls");
+            if (await set.Dashboards.PlanAsync(cancel).SingleOrDefaultAsync(cancel) is not { } change)
+            {
+                session.Say($"The dashboard {target} is unchanged.");
+                return;
+            }
+
+            var done = ChangeWording.Of(new WorkspaceEdit(WorkspaceItemType.Dashboard, target, 0, "").Describe());
+            session.StopIfDryRun(done);
+            await change.DecideAsync(cancel);
+            session.Show(done);
         }).WithDryRun().WithExamples("massif dashboard apply shop.yaml", "massif dashboard apply web.yaml --name shop --if-version 12");
     }
 
@@ -85,25 +96,16 @@ internal static class DashboardCommand
     {
         var name = Name();
         return SessionCommand.Bind(new("rm", "Remove a dashboard of the team.") { name }, (parse, session, cancel) =>
-            ChangeAsync(session, parse.GetValue(name)!, null, null, cancel)).WithDryRun().WithExamples("massif dashboard rm shop");
+            RemoveAsync(session, parse.GetValue(name)!, cancel)).WithDryRun().WithExamples("massif dashboard rm shop");
     }
 
-    private static async Task ChangeAsync(DomainSession session, string name, string? text, long? version, CancellationToken cancel)
+    private static async Task RemoveAsync(DomainSession session, string name, CancellationToken cancel)
     {
-        var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, text);
-        if (ShippedDashboards.Find(name) is not null)
-            throw Failure.Invalid($"Nothing was changed: {name} is built in; save a copy with apply --name.");
+        if (ShippedDashboards.Find(name) is not null) throw Failure.Invalid($"Nothing was changed: {name} is built in.");
+        var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0);
         WorkspaceOperations.Check(session, edit);
-        var current = (await ReadAsync(session, cancel)).Find(edit.Type, name);
-        if (current is null && text is null) throw Failure.NotDone($"There is no dashboard {name}. See: massif dashboard ls");
-        edit = edit with { Replaces = version ?? current?.Version ?? 0 };
-        if (current?.Text == text && current?.Version == edit.Replaces)
-        {
-            session.Say($"The dashboard {name} is unchanged.");
-            return;
-        }
-
-        var reports = text is null ? await ReportOperations.ReadKnownAsync(session, cancel) : [];
+        edit = edit with { Replaces = (await FindAsync(session, name, cancel)).Version };
+        var reports = await ReportOperations.ReadKnownAsync(session, cancel);
         if (ReportOperations.WarningFor(reports.Where(report => report.Dashboard == name)) is { } warning) session.Say(warning);
         session.StopIfDryRun(ChangeWording.Of(edit.Describe()));
         await WorkspaceOperations.ApplyAsync(session, edit, cancel);

@@ -146,12 +146,11 @@ public sealed class IncidentCommandTests : OperatorCommands
         Begin();
         const string Yaml = "replaces: abc\noutputs:\n  - {name: night, gateway: gateway1, to: {kind: mail, address: soc@example.org}}\n";
         var file = Path.Combine(DomainDirectory, "outputs.yaml");
-        await File.WriteAllTextAsync(file, Yaml);
-        Assert.Matches("(?s)^replaces: \"abc\"\n.*\n    send: incidents\n", Read());
+        Assert.Matches("(?s)^replaces: \"abc\"\n.*\n    send: incidents\n", OutputConfig.Parse(file, Yaml, new())!.Text);
         await File.WriteAllTextAsync(file, $"```yaml\n{Yaml}```\n");
-        Assert.Contains("code fence", Assert.ThrowsAny<Exception>(() => Read()).Message, StringComparison.Ordinal);
-
-        string Read() => OutputCommand.ReadFile(file);
+        var set = new ConfigSet();
+        set.Outputs.Read(file);
+        Assert.Contains("code fence", set.Errors.Items[0].Message, StringComparison.Ordinal);
     }
 
     /// <summary>Returns the alarms of the earlier incident.</summary>

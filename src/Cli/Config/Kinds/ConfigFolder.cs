@@ -1,0 +1,30 @@
+using Massif.Configuration;
+
+namespace Massif.Cli;
+
+/// <summary>Finds the files of a folder in a configuration directory.</summary>
+internal static class ConfigFolder
+{
+    // Notes, editors' backups, and the process models that rules name.
+    private static readonly string[] Ignored = [".md", "~", ".pnml", ".bpmn"];
+
+    /// <summary>Returns all files below a folder that are not hidden, in a fixed order.</summary>
+    public static IEnumerable<string> All(string folder) => Directory.Exists(folder)
+        ? Directory.EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true, IgnoreInaccessible = false })
+            .Order(StringComparer.Ordinal)
+        : [];
+
+    /// <summary>Returns whether a file can have configuration.</summary>
+    public static bool IsContent(string file) => !Ignored.Any(end => file.EndsWith(end, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns the files with an extension. Any other is an error, because to skip it would remove what it describes.</summary>
+    public static IEnumerable<string> FilesIn(string folder, string extension, ConfigErrors errors)
+    {
+        foreach (var file in All(folder).Where(IsContent))
+        {
+            var own = Path.GetExtension(file).ToLowerInvariant();
+            if (own == extension || (own, extension) is (".yml", ".yaml")) yield return file;
+            else errors.Add(file, 0, "", $"the files in this folder must end with {extension}");
+        }
+    }
+}

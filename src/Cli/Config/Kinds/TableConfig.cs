@@ -1,0 +1,80 @@
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Query.Tables;
+
+namespace Massif.Cli;
+
+/// <summary>The lookup tables, whose first column is the key. Those that rules fill have no file.</summary>
+internal sealed class TableConfig(ConfigSet set) : FolderKind<LookupTable, TableInfo>(set, "tables/", ".csv", DecisionKind.Tables)
+{
+    private TablesResponse? _all;
+
+    public override void Check()
+    {
+        foreach (var (name, file) in Files)
+        {
+            var isList = Set.Lists.Files.Any(list => list.Name == name) || Set.Lists.Find(name) is not null;
+            if (isList) Set.Errors.Add(file, 0, "", LookupTable.TakenByList(name));
+        }
+
+        foreach (var (name, file) in Set.Lists.Files.Where(list => Find(list.Name) is not null))
+            Set.Errors.Add(file, 0, "", $"the domain has a table {name}; choose another name");
+    }
+
+    protected override LookupTable? Read(string file, ref string name, ConfigErrors errors)
+    {
+        var table = name;
+        if (LookupTable.CheckName(name) is not { } error) return ImportErrors.Catch(file, errors, () => Import(file, table));
+        errors.Add(file, 0, "", error);
+        return null;
+    }
+
+    protected override async Task<IEnumerable<(string Name, TableInfo Item)>> ListAsync(CancellationToken cancel) =>
+        (_all = await TableOperations.ListAsync(Session, cancel)).Tables.Where(table => table.Rule is null).Select(one => (one.Name, one));
+
+    protected override string? WhyInUse(string name) => Set.Rules.WhyInUse(name);
+
+    protected override async Task<IReadOnlyList<string>?> CompareAsync(
+        string name, LookupTable wanted, TableInfo? stored, CancellationToken cancel)
+    {
+        if (wanted.Revision == stored?.Revision) return null;
+        if (_all!.CheckReplace(name, wanted.Content.Length, isFromRule: false) is { } error) Set.Errors.Add(Source!, 0, name, error);
+        var rows = Enumerable.Range(0, wanted.Count).Select(index => LineOf(wanted.RowAt(index)));
+        return Compare(stored is null ? [] : await LinesOfAsync(stored, cancel), [LineOf(wanted.Columns), .. rows]);
+    }
+
+    protected override Task SetAsync(string name, LookupTable wanted, TableInfo? stored, CancellationToken cancel) =>
+        TableOperations.SetAsync(Session, _all!, wanted, cancel);
+
+    protected override Task RemoveAsync(TableInfo item, CancellationToken cancel) => TableOperations.RemoveAsync(Session, item, cancel);
+
+    protected override async Task<string> WriteAsync(TableInfo item, CancellationToken cancel) =>
+        string.Concat((await LinesOfAsync(item, cancel)).Select(line => $"{line}\n"));
+
+    private static string LineOf(IReadOnlyList<string> cells) => TableCommand.CsvOf(cells, isExact: true);
+
+    private LookupTable Import(string file, string name)
+    {
+        using var stream = File.OpenRead(file);
+        var content = IndicatorFile.Load(stream, TableImport.FileBytesMax);
+        var header = Csv.FirstRowsOf(TextEncodings.Open(new MemoryStream(content.Array!, 0, content.Count))).FirstOrDefault();
+        var import = new TableImport(name, content, header?.Cells[0] ?? "");
+        if (import.Table.Columns.Length > 1) Set.Warnings.AddRange(import.Notes.Select(note => $"{file}: {note}"));
+        return import.Table;
+    }
+
+    private async Task<List<string>> LinesOfAsync(TableInfo table, CancellationToken cancel)
+    {
+        List<string> lines = [LineOf(table.Columns)];
+        for (int? next = 0; next is { } from;)
+        {
+            var page = await TableOperations.ReadPageAsync(Session, table, from, cancel);
+            lines.AddRange(page.Rows.Select(LineOf));
+            next = page.Next;
+        }
+
+        return lines;
+    }
+}
