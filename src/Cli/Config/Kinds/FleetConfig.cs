@@ -58,7 +58,9 @@ internal sealed class FleetConfig(ConfigSet set) : ConfigKind(set, "fleet/", Dec
         var central = Source is null
             ? _stored.Keys.Select(target => (target, target, KeptOf(target).ToString()))
             : _files.Select(one => (one.Key, one.Value.File, one.Value.Text));
-        Parsing = OwnParsers.Read(Set.Parsers.Wanted.Values, central, errors);
+        var inFiles = _files.Values.SelectMany(file => CentralText.Of(file.Text).Parsers.Keys);
+        var kept = Source is null ? [] : CommonParsers.ExceptBy(inFiles, parser => parser.Key).Select(parser => (parser.Key, parser.Value));
+        Parsing = OwnParsers.Read(Set.Parsers.IsManaged ? Set.Parsers.Wanted.Values : kept, central, errors);
         if (errors.None && Set.Parsers.Wanted.Count > 0) CheckAsCentral(errors);
         Set.Errors.AddRange(errors.Items);
     }

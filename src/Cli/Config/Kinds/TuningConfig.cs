@@ -128,6 +128,6 @@ internal sealed class TuningConfig(ConfigSet set) : FileKind(set, "tuning.yaml",
         new(Path, kind, entries.ConvertAll(one => $"{sign} {one}"), cancel => Session.DecideAsync(kind, text, cancel))
         {
             Subjects = entries.ConvertAll(RuleOf),
-            Needs = [DecisionKind.Rules, DecisionKind.Intel, DecisionKind.Tables],
+            Needs = kind == DecisionKind.Alarms ? [] : [DecisionKind.Rules, DecisionKind.Intel, DecisionKind.Tables],
         };
 }
