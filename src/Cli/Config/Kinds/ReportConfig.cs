@@ -3,6 +3,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole;
+using Massif.WebConsole.Reports;
 using static System.FormattableString;
 
 namespace Massif.Cli;

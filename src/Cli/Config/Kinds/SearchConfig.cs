@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.WebConsole;
+using Massif.WebConsole.Reports;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Massif.Cli;
