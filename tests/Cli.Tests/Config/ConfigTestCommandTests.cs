@@ -8,6 +8,7 @@ namespace Massif.Cli.Tests.Config;
 public sealed class ConfigTestCommandTests : IDisposable
 {
     private const string Line = "<13>Jun  8 09:00:01 gate-2 doord[7]: badge denied user=bob";
+    private const string Start = "rules:\n  - {version: 1, title: T, key: [user.name], ";
 
     private const string Parser = $$$"""
         parser: doord
@@ -83,9 +84,9 @@ public sealed class ConfigTestCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("rules/b.yaml", "rules:\n  - {id: door-denied, version: 1, title: T, where: user.name == a}", "is also in")]
-    [InlineData("rules/b.yaml", "rules:\n  - {id: b, version: 1, title: T, where: source.ip listed_in our}", "b.yaml:2: b: there is no list")]
-    [InlineData("rules/b.yaml", "rules:\n  - {id: b, version: 1, title: T, alarms_of: [nope]}", "b.yaml:2: b: there is no rule nope")]
+    [InlineData("rules/b.yaml", Start + "id: door-denied, where: user.name == a}", "is also in")]
+    [InlineData("rules/b.yaml", Start + "id: b, where: source.ip listed_in our}", "b.yaml:2: b: there is no list")]
+    [InlineData("rules/b.yaml", Start + "id: b, alarms_of: [nope]}", "b.yaml:2: b: there is no rule nope")]
     [InlineData("tuning.yaml", "disabled:\n  - rule: nope", "tuning.yaml:2: there is no rule")]
     [InlineData("reports.yaml", "reports:\n  - {name: r, every: day, output: mail, dashboard: nope}", "there is no dashboard nope")]
     [InlineData("massif.yaml", "unmanaged: [lists/ours]", "lists it as unmanaged")]

@@ -1,4 +1,5 @@
 using Massif.Cli;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Integration.Tests.Config;
@@ -57,7 +58,7 @@ public sealed class ConfigTests : IDisposable
         foreach (var (file, text) in Everything) Write(file, text);
         await it.RunAsync("config", "apply", Repository, "--commit", "4f2a9c1e", "--yes");
         Assert.Equal("No difference.\n", await it.RunAsync("config", "diff", Repository));
-        var history = (await it.Client.GetHistoryAsync(default))!;
+        var history = await DecisionsAsync(it);
         Assert.All(history, entry => Assert.Equal("4f2a9c1e", entry.Proof!.Notes![DecisionNotes.Commit]));
 
         // A feed stays, and files that agree with the domain keep their form.
@@ -66,7 +67,7 @@ public sealed class ConfigTests : IDisposable
         Assert.Equal(Everything["tuning.yaml"], await File.ReadAllTextAsync(Path.Combine(Repository, "tuning.yaml")));
         await it.RunAsync("config", "export", _files["first"]);
         await it.RunAsync("config", "apply", _files["first"], "--yes");
-        Assert.Equal(history.Count + 1, (await it.Client.GetHistoryAsync(default))!.Count);
+        Assert.Equal(history.Count + 1, (await DecisionsAsync(it)).Count);
         var export = Contents(_files["first"]);
         Assert.Contains("# The comment stays.", export["rules/ours.yaml"], StringComparison.Ordinal);
         Assert.Equal(Everything["parsers/doord.yaml"], export["parsers/doord.yaml"]);
@@ -90,7 +91,7 @@ public sealed class ConfigTests : IDisposable
         File.Delete(_files["empty/policy.yaml"]);
         File.Delete(_files["empty/assets.yaml"]);
         Assert.Contains("--allow-removals", (await ApplyAsync(it, _files["empty"])).Error, StringComparison.Ordinal);
-        Assert.Equal(history.Count + 2, (await it.Client.GetHistoryAsync(default))!.Count);
+        Assert.Equal(history.Count + 2, (await DecisionsAsync(it)).Count);
 
         await it.RunAsync("config", "apply", _files["empty"], "--allow-removals", "--yes");
         await it.RunAsync("config", "diff", _files["empty"]);
@@ -129,11 +130,15 @@ public sealed class ConfigTests : IDisposable
         return domain;
     }
 
+    private static async Task<List<PastDecision>> DecisionsAsync(LiveDomain domain) =>
+        [.. (await domain.Client.GetHistoryAsync(default))!.Where(entry => entry.Proof is not null)];
+
     private static Task<(int Code, string Output, string Error)> ApplyAsync(LiveDomain domain, string directory) =>
         domain.TryAsync("config", "apply", directory, "--yes");
 
     private static SortedDictionary<string, string> Contents(string root) => new(
-        Directory.GetFiles(root, "*", SearchOption.AllDirectories).ToDictionary(file => Path.GetRelativePath(root, file), File.ReadAllText));
+        Directory.GetFiles(root, "*", SearchOption.AllDirectories)
+            .ToDictionary(file => Path.GetRelativePath(root, file), File.ReadAllText));
 
     private void Write(string file, string text)
     {
