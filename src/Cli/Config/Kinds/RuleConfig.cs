@@ -53,12 +53,17 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
 
     public override void Read(string source)
     {
-        foreach (var file in ConfigFolder.FilesIn(source, ".yaml", Set.Errors))
+        var loaded = ConfigFolder.FilesIn(source, ".yaml", Set.Errors).ToList().AsParallel().AsOrdered().Select(file =>
         {
-            var errors = new ConfigErrors();
-            if (RuleSource.Load(file, errors, isPartial: true, Set.Warnings.Add) is { } rules) _files.Add((file, rules));
-            else _isBroken = true;
+            var (errors, warnings) = (new ConfigErrors(), new List<string>());
+            return (file, RuleSource.Load(file, errors, isPartial: true, warnings.Add), errors, warnings);
+        });
+        foreach (var (file, rules, errors, warnings) in loaded)
+        {
+            if (rules is not null) _files.Add((file, rules));
+            _isBroken |= rules is null;
             Set.Errors.AddRange(errors.Items);
+            Set.Warnings.AddRange(warnings);
         }
     }
 
@@ -72,8 +77,15 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
     {
         if (!IsManaged) return;
         var before = Set.Errors.Count;
-        for (var index = 0; index < _files.Count; index++)
-            _files[index] = (_files[index].File, Admit(_files[index].File, _files[index].Source));
+        var stored = Set.Session is null ? new Dictionary<string, string>() : Share.Present;
+        var admitted = _files.AsParallel().AsOrdered().Select(one => Admit(one.File, one.Source, stored)).ToList();
+        foreach (var (index, (source, bodies, errors)) in admitted.Index())
+        {
+            _files[index] = (_files[index].File, source);
+            Set.Errors.AddRange(errors.Items);
+            if (bodies is not null) Add(_files[index].File, source, bodies);
+        }
+
         foreach (var (id, line) in Set.Settings.RemovedRules)
         {
             var error = _own.TryGetValue(id, out var own) ? $"{id} is also in {own.File}"
@@ -108,8 +120,11 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
             .SelectMany(one => ExampleTest.Run(one.Source.Rules, others, parsers).Select(result => (one.File, Result: result))).ToList();
         foreach (var (file, result) in results)
             if (result.Difference is { } difference) Set.Errors.Add(file, result.Example.Line, result.Rule, difference);
-        var written = _own.Values.Select(own => own.Rule.Definition).Where(rule => rule.Imported.Length == 0).ToList();
-        Set.Warnings.AddRange(RuleWarnings.Of(written));
+
+        // The warnings know only the built-in parsers, so an example that raises an alarm is the better witness.
+        var proven = results.Where(one => one.Result.Alarms.Count > 0).Select(one => one.Result.Rule);
+        var doubtful = _own.Values.Select(own => own.Rule.Definition).ExceptBy(proven, rule => rule.Id);
+        Set.Warnings.AddRange(RuleWarnings.Of(doubtful.Where(rule => rule.Imported.Length == 0)));
         return results;
     }
 
@@ -131,16 +146,19 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
         && Future?.Rules.Any(rule => rule.Definition.Schedule?.Into == name) == false;
 
     /// <summary>Admits the conditions of a file. Those that the domain has keep their meaning.</summary>
-    private RuleSource Admit(string file, RuleSource source)
+    private static (RuleSource Source, Dictionary<string, string>? Bodies, ConfigErrors Errors) Admit(
+        string file, RuleSource source, IReadOnlyDictionary<string, string> stored)
     {
-        var stored = Set.Session is null ? [] : source.Rules.Rules.Select(rule => Share.Present.GetValueOrDefault(rule.Definition.Id));
-        source = source.Admit(file, Head + string.Join('\n', stored.OfType<string>()), Set.Errors) ?? source;
-        if (RuleFileEdit.BodiesOf(source.Text) is not { } bodies)
-        {
-            RuleFileEdit.ItemsOf(file, source.Text, Set.Errors);
-            return source;
-        }
+        var (bodies, errors) = (RuleFileEdit.BodiesOf(source.Text), new ConfigErrors());
+        if (bodies is null) RuleFileEdit.ItemsOf(file, source.Text, errors);
+        if (bodies is null || bodies.All(rule => stored.GetValueOrDefault(rule.Key) == rule.Value)) return (source, bodies, errors);
+        var earlier = Head + string.Join('\n', bodies.Keys.Select(stored.GetValueOrDefault).OfType<string>());
+        var admitted = source.Admit(file, earlier, errors) ?? source;
+        return (admitted, ReferenceEquals(admitted, source) ? bodies : RuleFileEdit.BodiesOf(admitted.Text), errors);
+    }
 
+    private void Add(string file, RuleSource source, Dictionary<string, string> bodies)
+    {
         var commented = new Lazy<Dictionary<string, string>>(() => RuleFileEdit.BodiesOf(source.Text, withComments: true)!);
         foreach (var rule in source.Rules.Rules)
         {
@@ -148,8 +166,6 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
             var own = new OwnRule(file, source, rule, bodies[id], commented);
             if (!_own.TryAdd(id, own)) Set.Errors.Add(file, own.Line, id, $"is also in {_own[id].File}");
         }
-
-        return source;
     }
 
     private OrderedDictionary<string, string?> FindEdits()
