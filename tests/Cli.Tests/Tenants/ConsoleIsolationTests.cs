@@ -89,6 +89,35 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain)
         }
     }
 
+    [Fact]
+    public async Task A_token_acts_once_and_only_in_its_tenant_through_any_console()
+    {
+        var secret = (await domain.RunAsync(domain.Acme, "token", "create", "soar", "--scope", "alarms:write")).Split('\n')[0];
+        await using var provider = await TestConsole.StartPersonalAsync(domain.HomeOf(domain.Provider.Admin));
+        await using var own = await TestConsole.StartPersonalAsync(domain.HomeOf(domain.Acme.Admin));
+        var first = await CommentAsync(provider, "acme", domain.Acme.Alarm, "run-1");
+        Assert.Contains("\"state\":\"applied\"", first, StringComparison.Ordinal);
+        Assert.Equal(first, await CommentAsync(own, "acme", domain.Acme.Alarm, "run-1"));
+        Assert.Contains("\"state\":\"applied\"", await CommentAsync(own, "acme", domain.Acme.Alarm, "run-2"), StringComparison.Ordinal);
+        Assert.Contains("not_found", await CommentAsync(provider, "acme", domain.Globex.Alarm, "run-3"), StringComparison.Ordinal);
+        Assert.Contains("unauthorized", await CommentAsync(provider, "globex", domain.Globex.Alarm, "run-4"), StringComparison.Ordinal);
+
+        // The command line prints the same object, without the number of the decision.
+        var printed = await domain.RunAsync(domain.Acme, "alarm", "comment", domain.Acme.Alarm[..8], "--text", "seen", "--json");
+        Assert.StartsWith(printed.Trim()[..^1] + ",\"decision\":", first, StringComparison.Ordinal);
+
+        async Task<string> CommentAsync(TestConsole console, string tenant, string alarm, string key)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, $"/api/v1/alarms/{alarm}/comment")
+            {
+                Headers = { { ApiEndpoint.TenantHeader, tenant }, { "Idempotency-Key", key }, { "Authorization", $"Bearer {secret}" } },
+                Content = new StringContent("""{"text":"SEC-17"}"""),
+            };
+            using var response = await (await console.EnterAsync()).SendAsync(request);
+            return await response.Content.ReadAsStringAsync();
+        }
+    }
+
     [Theory]
     [InlineData("acme-console", "acme-mark-user", "hoster-mark-user", "globex-mark-user", "globex/globex-mark-user")]
     [InlineData("acme-console", "acme/acme-mark-user", "acme/hoster-mark-user")]

@@ -117,6 +117,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/disabled-rules")]
     [InlineData("/v1/tokens")]
     [InlineData("/v1/tokens/creators")]
+    [InlineData("/v1/tokens/requests/{key}")]
     [InlineData("/v1/reports")]
     [InlineData("/v1/reports/outputs")]
     [InlineData("/v1/reports/due")]
@@ -153,6 +154,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             .Replace("{edge}/{incarnation}", "edge1/7", StringComparison.Ordinal)
             .Replace("{seq}/{index}", "1/1", StringComparison.Ordinal)
             .Replace("{digest}", _digest, StringComparison.Ordinal)
+            .Replace("{key}", "0", StringComparison.Ordinal)
             .Replace("{epoch}", "1", StringComparison.Ordinal)
             .Replace("{number}", "1", StringComparison.Ordinal);
         using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _timeout.Token);
