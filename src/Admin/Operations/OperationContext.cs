@@ -72,7 +72,8 @@ internal abstract class OperationContext
         if (!IsDryRun && TryCollectProposal(kind, text)) return;
         if (!IsDryRun) ProposeIfRequired(kind, text);
         var began = TimeProvider.System.GetUtcNow();
-        if (await SubmitAsync(kind, text, cancel) is [_, ..] errors) throw Failure.NotDone(errors);
+        if (await SubmitAsync(kind, text, cancel) is [_, ..] errors)
+            throw Failure.NotDone(errors).WithCode((errors as RejectionLines)?.Code);
         await RecordAsync(Tenant, kind, text, began, cancel);
     }
 

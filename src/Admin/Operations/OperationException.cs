@@ -1,4 +1,3 @@
-using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -48,8 +47,7 @@ internal static class Failure
 
     public static OperationException Invalid(params IEnumerable<string> lines) => new(FailureKind.Invalid, [.. lines]);
 
-    public static OperationException NotDone(params IEnumerable<string> lines) =>
-        new(FailureKind.NotDone, [.. lines]) { Code = (lines as RejectionLines)?.Code };
+    public static OperationException NotDone(params IEnumerable<string> lines) => new(FailureKind.NotDone, [.. lines]);
 
     /// <summary>Returns the failure for the errors in a file.</summary>
     public static OperationException Of(IReadOnlyList<ConfigError> errors, FailureKind kind = FailureKind.Invalid)
