@@ -54,7 +54,7 @@ internal static class AlarmRoutes
         new ApiRoute("getAlarm", HttpMethods.Get, "/alarms/{id}", TokenScopes.AlarmsRead, "Get an alarm")
             .Reads<IdRequest, RawJson<AlarmRecord>>(async (context, request, cancel) =>
                 WithState(await FindAsync(context, request.Id, cancel), await context.Cores.GetAlarmWorkAsync(null, cancel))),
-        .. Triage("Alarm", "/alarms", "an alarm", async (context, id, _, cancel) => [(await FindAsync(context, id, cancel)).Id]),
+        .. Triage("Alarm", "/alarms", "an alarm", ChooseAsync),
     ];
 
     /// <summary>Returns the routes that triage alarms, or incidents.</summary>
@@ -100,6 +100,13 @@ internal static class AlarmRoutes
         var page = await context.Cores.GetAlarmPageAsync(after, request.Limit, cancel) ?? throw context.Unknown("the alarms");
         var work = page.Alarms.Count > 0 ? await context.Cores.GetAlarmWorkAsync(null, cancel) : AlarmWork.None;
         return new([.. page.Alarms.Select(alarm => WithState(alarm, work))], page.Next.ToString(CultureInfo.InvariantCulture));
+    }
+
+    // The full lookup also reads the events, so it only explains why an alarm is not confirmed.
+    private static async Task<IReadOnlyList<string>> ChooseAsync(TokenContext context, string id, AlarmVerb verb, CancellationToken cancel)
+    {
+        if (await context.Cores.QueryAsync(AlarmApi.Get, new(id), cancel) is null) await FindAsync(context, id, cancel);
+        return [id];
     }
 
     private static async Task<AlarmInfo> FindAsync(TokenContext context, string id, CancellationToken cancel) =>

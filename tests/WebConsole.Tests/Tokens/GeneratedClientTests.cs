@@ -71,10 +71,10 @@ public sealed class GeneratedClientTests
         settings.CSharpGeneratorSettings.Namespace = "Generated";
         settings.CSharpGeneratorSettings.JsonLibrary = CSharpJsonLibrary.NewtonsoftJson; // It rejects a response that lacks a member.
         settings.CSharpGeneratorSettings.GenerateOptionalPropertiesAsNullable = true;
-        var run = Compile(new CSharpClientGenerator(document, settings).GenerateFile(), Playbook).GetType("Playbook")!.GetMethod("RunAsync");
+        var playbook = Compile(new CSharpClientGenerator(document, settings).GenerateFile(), Playbook).GetType("Playbook");
         Assert.Equal(
             "open closed operator token:soar 1 true_positive evil.example True 7200 unknown 0 404 n 0 low",
-            await (Task<string>)run!.Invoke(null, [api.Http])!);
+            await (Task<string>)playbook!.GetMethod("RunAsync")!.Invoke(null, [api.Http])!);
     }
 
     private static Assembly Compile(params string[] sources)

@@ -1,13 +1,14 @@
 using System.Buffers;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Core.Tests.Decisions;
 using Massif.Query.Intel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Tokens;
 using NSec.Cryptography;
 using static Massif.Contracts.TokenScopes;
 
-namespace Massif.Mis.Core.Tests.Decisions;
+namespace Massif.Mis.Core.Tests.Accounts;
 
 /// <summary>What the cores apply for a token, whatever its console has checked.</summary>
 public sealed class TokenScopeTests
