@@ -132,3 +132,38 @@
       find: 'routine.Union(spare)'
       replace: 'spare'
   test: CaseworkTests.Triage_in_bulk_does_not_displace_an_investigation
+
+- name: A new case takes the ID of another alarm
+  patches:
+    - file: src/Contracts/Casework/IncidentEdit.cs
+      find: 'IdFor(seed) != Incident'
+      replace: 'IdFor(seed) == ""'
+  test: CaseworkTests.An_analyst_opens_a_case_once_and_only_readers_of_all_channels_see_it
+
+- name: A case is opened twice
+  patches:
+    - file: src/Replicated/Casework/CaseworkHandler.cs
+      find: 'desk.Resolve(request.Incident) is not null ?'
+      replace: 'desk.Resolve(request.Incident) is "" ?'
+  test: CaseworkTests.An_analyst_opens_a_case_once_and_only_readers_of_all_channels_see_it
+
+- name: A case is opened at level 4
+  patches:
+    - file: src/Replicated/Casework/CaseworkHandler.cs
+      find: 'domain.Has(Feature.ManualCases)'
+      replace: 'domain.Has(Feature.Incidents)'
+  test: CaseworkTests.Level_4_has_neither_new_cases_nor_rows
+
+- name: The rows of a hunt outlast their events
+  patches:
+    - file: src/Replicated/Erasures/QuoteEraser.cs
+      find: 'part.File.Entries.Any(HasErased)'
+      replace: 'part.File.Entries.Take(0).Any(HasErased)'
+  test: ErasedCaseTests.A_hunt_keeps_its_events_until_it_is_closed_and_then_loses_its_rows_and_title
+
+- name: The events of an open hunt are erased
+  patches:
+    - file: src/Contracts/Casework/CaseworkApi.cs
+      find: 'Result?.Events ?? []'
+      replace: 'Result?.Events.Take(0) ?? []'
+  test: ErasedCaseTests.A_hunt_keeps_its_events_until_it_is_closed_and_then_loses_its_rows_and_title

@@ -3,8 +3,8 @@
 - name: New rules lose the lists
   patches:
     - file: src/Replicated/Detection/Correlation.cs
-      find: 'part.Packed)], Prepared.Setup.Lists);'
-      replace: 'part.Packed)], []);'
+      find: 'Lists = _lists.Choose(Rules),'
+      replace: 'Lists = [],'
   test: IntelTests.A_list_counts_from_its_decision_to_its_removal_and_survives_restarts_and_rule_changes
 
 - name: A snapshot lacks the lists

@@ -160,3 +160,45 @@
       find: 'Distinct().Order()'
       replace: 'Distinct().OrderDescending()'
   test: LookupKeyTests.A_value_finds_the_best_key_that_a_filter_matches
+
+- name: An analyst changes a table that a blocking rule tests
+  patches:
+    - file: src/Replicated/Tables/TableHandler.cs
+      find: '.Concat(TestersOf(request.Edit.Name))'
+      replace: ''
+  test: ListedTableTests.An_analyst_cannot_block_through_a_tested_table
+
+- name: An analyst fills a table that a blocking rule tests
+  patches:
+    - file: src/Cep/RuleSet.cs
+      find: 'rule.Listed.Concat('
+      replace: 'rule.Listed.Take(0).Concat('
+  test: ListedTableTests.An_analyst_cannot_block_through_a_tested_table
+
+- name: A table that a rule tests is removed
+  patches:
+    - file: src/Replicated/Tables/TableHandler.cs
+      find: 'TestersOf(table.Name).FirstOrDefault()'
+      replace: 'TestersOf("").FirstOrDefault()'
+  test: ListedTableTests.A_table_that_a_rule_tests_stays_and_a_number_needs_a_table
+
+- name: A rule runs before its table is filled
+  patches:
+    - file: src/Replicated/Detection/RuleLists.cs
+      find: 'if (_waiting.IsEmpty) return'
+      replace: 'if (_waiting.Count >= 0) return'
+  test: ListedTableTests.A_rule_waits_for_the_search_that_fills_its_table
+
+- name: A list takes the name of a table that a rule will fill
+  patches:
+    - file: src/Replicated/Tables/AgreedTables.cs
+      find: 'NamesFor(rules).Contains(name)'
+      replace: 'NamesFor(rules).Contains("")'
+  test: ListedTableTests.A_rule_waits_for_the_search_that_fills_its_table
+
+- name: Rules test tables at level 4
+  patches:
+    - file: src/Replicated/Tables/AgreedTables.cs
+      find: 'domain.Has(Feature.ListedTables)'
+      replace: 'domain.Has(Feature.LookupTables)'
+  test: ListedTableTests.Level_4_rejects_it

@@ -29,7 +29,9 @@ internal static class TableBinder
         // A test can guess any key, so it would reveal what the routes of the tables deny.
         if (call.Scope.IsRestricted || call.Scope.ReadsOnlyEvents) return ImmutableArray<LookupTable>.Empty;
         return await model.QueryAsync(
-            state => state.Get<AgreedTables>() is { AreListed: true } agreed ? Choose(agreed, call.Request.Tables) : ImmutableArray<LookupTable>.Empty,
+            state => state.Get<AgreedTables>() is { AreListed: true } agreed
+                ? Choose(agreed, call.Request.Tables)
+                : ImmutableArray<LookupTable>.Empty,
             call.Cancel);
     }
 }

@@ -15,6 +15,8 @@ public sealed class IndicatorFileTests
     [InlineData("127.0.0.1\tlocalhost\n127.0.0.1\ta.example\n127.0.0.1\tb.example\n", "a.example b.example")]
     [InlineData("0.0.0.0 a.example b.example\n*.Bücher.example\n", "a.example b.example xn--bcher-kva.example")]
     [InlineData("http://a.example/x,y\nhttp://a.example/z\n", "a.example/x,y a.example/z")]
+    [InlineData("192.0.2.1:a bot, twice\n192.0.2.2:\na.example:7 days\n", "192.0.2.1 192.0.2.2 a.example")]
+    [InlineData("198.51.100.:\n\"2001:db8::1\":x\n2001:db8::\n", "198.51.100.0/24 2001:db8:: 2001:db8::1")]
     [InlineData("IP address\n192.0.2.1\n", "192.0.2.1")]
     [InlineData("Export\n\nnote;Indicator;expires\n\"a;\nb\";192.0.2.1;2031-01-01\n;192.0.2.2;2020-01-01\n;;\n", "192.0.2.1 2031")]
     [InlineData("# id,url,link\n\"1\", \"http://a.example/x\", \"https://feed.example/1\"\n", "a.example/x")]

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Admin;
+using Massif.Query.Tables;
 
 namespace Massif.Cli.Tests;
 
@@ -84,6 +85,21 @@ public sealed class TableImportTests
     [InlineData("+46 40 123;@ann")]
     public void A_shown_row_loads_again_as_it_was(string cell) =>
         Assert.Equal(cell, Read($"k,v\n{TableCommand.CsvOf(["a", cell], isExact: true)}\n").Table.Find("a")?[1]);
+
+    [Theory]
+    [InlineData("# Former staff\r\nbob\r\n\r\n ivy \r\nbob\r\n", "key bob ivy")]
+    [InlineData("bob:\nivy:\n", "key bob ivy")]
+    [InlineData("bob:left, 2026\n\"a:b\":\"c:d\"\n10.1.:\n", "key=value 10.1.0.0/16= a:b=c:d bob=left, 2026")]
+    [InlineData("C:\\a.exe\n2001:db8::\n\"Doe, J\"\n", "key 2001:db8:: C:\\a.exe Doe, J")]
+    [InlineData("bob:x\nivy\n", "only one of the lines 1 and 2 has the form key:value; quote a key that contains a colon")]
+    [InlineData("user,why\nbob,left\n", "line 1 has several columns; name the key of a CSV file with --key, or quote the whole key")]
+    public void A_file_without_a_key_column_is_a_list(string text, string expected)
+    {
+        LookupTable? table = null;
+        var error = Record.Exception(() => table = new TableImport("t", Encoding.UTF8.GetBytes(text), key: null).Table);
+        var rows = table is null ? [] : Enumerable.Range(0, table.Count).Select(table.RowAt).Prepend([.. table.Columns]);
+        Assert.Equal(expected, error?.Message ?? string.Join(' ', rows.Select(row => string.Join('=', row))));
+    }
 
     private static TableImport Read(string text) => new("t", Encoding.UTF8.GetBytes(text), "k");
 }

@@ -62,6 +62,14 @@ public sealed class CaseReportTests
         Assert.Matches($"(?s)^1 .*NOT PROVED: Alarm {ids[1]}", await VerifyAsync(await File.ReadAllTextAsync(it.At("report.html"))));
         Assert.Matches($"The new incident is {ids[1]}", await RunAsync(0, "incident", "split", ids[0], ids[1], "--yes"));
 
+        await File.WriteAllTextAsync(it.At("former.txt"), "u2\n");
+        await RunAsync(0, "table", "set", "former", it.At("former.txt"));
+        await Wait.UntilAsync(async () => (await it.TryAsync("search", "user.name listed_in former")).Code == 0, () => "the table");
+        const string Hunt = "user.name listed_in former or user.name:u1 | stats count() by source.ip | sort -source.ip | head 1";
+        var opened = (await JsonAsync("incident", "create", "--title", "A hunt", "--search", Hunt)).GetProperty("id").GetString()!;
+        await Wait.UntilAsync(async () => (await it.TryAsync("incident", "show", opened)).Code == 0, () => "the case");
+        Assert.Matches(@"\(rows: 1; events: 1\)\n +\| source.ip=198.51.100.2 ", await RunAsync(0, "incident", "show", opened));
+
         async Task<JsonElement> JsonAsync(params string[] words) =>
             JsonElement.Parse((await RunAsync(0, [.. words, "--json"])).Split('\n')[0]);
 

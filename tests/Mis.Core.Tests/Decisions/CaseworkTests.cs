@@ -12,6 +12,8 @@ public sealed class CaseworkTests
 {
     private static readonly CaseAttachment Search = new(null, "root", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddDays(1), 3);
 
+    private static readonly IncidentEdit NewCase = new(Create, IdFor("seed"), ["seed"]) { Title = "Beaconing", Severity = "high" };
+
     private DecisionRig _rig = new(FeatureLevels.Newest);
     private int _hosts;
 
@@ -31,6 +33,35 @@ public sealed class CaseworkTests
         Assert.Equal(["alarms"], _rig.Test.Ledger.Leaves[(int)entry.Ledger!].Fields);
         Assert.Null(Act(Comment, "seen", alarms[2]));
         Assert.Equal("Merged, Merged, Noted seen", Published);
+    }
+
+    [Fact]
+    public void An_analyst_opens_a_case_once_and_only_readers_of_all_channels_see_it()
+    {
+        var hunt = Search with { Result = new(["user.name"], [["ann"]], ["edge1/1/1/0"]) };
+        var edit = NewCase with { Attachments = [hunt] };
+        Assert.Equal(Invalid, Edit(edit with { Incident = $"{Alarm.Of(BuiltInRule.NodeDown, "db", 1).Id}" }));
+        Assert.Equal(Invalid, Edit(edit with { Attachments = [Search with { Result = new(["a"], [["1", "2"]], []) }] }));
+        Assert.Null(Edit(edit));
+        Assert.Equal(Invalid, Edit(edit));
+        Restart();
+
+        var alarm = Assert.Single(_rig.State.Correlation.Store.After(0, 100).Alarms).Read();
+        Assert.Equal(("Beaconing", AlarmSeverity.High, edit.Incident), (alarm.Title, alarm.Severity, $"{alarm.Incident}"));
+        Assert.Superset(_rig.State.Domain.Channels.Select(channel => channel.Name).ToHashSet(), alarm.Channels.ToHashSet());
+        var file = CaseOf(edit.Incident);
+        Assert.Equal(["user.name=ann"], Assert.Single(file.Attachments()).Result!.Lines());
+        Assert.Equal(["incidents"], _rig.Test.Ledger.Leaves[(int)file.Entries[0].Ledger!].Fields);
+        Assert.Null(Edit(new(Detach, edit.Incident, Attachments: [Search])));
+        Assert.Empty(CaseOf(edit.Incident).Attachments());
+    }
+
+    [Fact]
+    public void Level_4_has_neither_new_cases_nor_rows()
+    {
+        _rig = new(FeatureLevels.Level4);
+        Assert.Equal(Invalid, Edit(NewCase));
+        Assert.Equal(Invalid, Edit(new(Attach, Raise(), Attachments: [Search with { Result = new([], [], []) }])));
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class CasePageTests() : AlarmPages()
 
         await page.GotoAsync("/search?where=source.ip:192.0.2.1");
         await page.Locator(".search-results tbody tr button").First.ClickAsync();
-        foreach (var form in new[] { page.Locator(".event-details .attach"), page.Locator(".search-summary .attach") })
+        foreach (var form in new[] { page.Locator(".event-details .attach"), page.Locator(".search-summary .attach").First })
         {
             await form.Locator("summary").ClickAsync();
             await form.Locator("select").SelectOptionAsync(first);
@@ -45,6 +45,14 @@ public sealed class CasePageTests() : AlarmPages()
         await Button(ann, "Split").ClickAsync();
         await page.GetByText($"into {second}").WaitForAsync();
         await page.GetByText("<b>seen</b>").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+
+        await page.GotoAsync($"/search?where={Uri.EscapeDataString("source.ip:192.0.2.1 | stats count() by source.ip")}");
+        await page.GetByText("Open a case").ClickAsync();
+        await page.GetByLabel("Title of the case").FillAsync("A hunt");
+        await ann.CheckBothAsync("a new case");
+        await Button(ann, "Open the case").ClickAsync();
+        await page.Locator(".search-summary .attach a").ClickAsync();
+        await page.Locator(".case q").GetByText("source.ip=192.0.2.1").WaitForAsync();
     }
 
     [ToolFact("chromium")]

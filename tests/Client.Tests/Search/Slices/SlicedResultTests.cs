@@ -54,6 +54,8 @@ public sealed class SlicedResultTests : IAsyncLifetime, IDisposable
     [InlineData("lookup bad source.ip | stats count() by indicator.value", "192.0.2.4")]
     [InlineData("stats count() by source.ip | lookup any source.ip", "bad")]
     [InlineData("dedup source.ip | where source.ip listed_in bad", "192.0.2.4")]
+    [InlineData("where source.ip listed_in owners | stats count() by source.ip", "192.0.2.2")]
+    [InlineData("stats count() by source.ip | where source.ip listed_in owners", "192.0.2.2")]
     public async Task Lookups_show_progress_and_equal_the_unsliced_ones(string stages, string expected) =>
         await CompareAsync(new() { Kind = SearchKind.Table, Stages = stages }, expected);
 
