@@ -83,11 +83,13 @@ internal sealed class ScheduleCompiler(RuleDefinition rule, Dialect dialect, Act
         {
             return Parse(isExact: false);
         }
-        catch (ScheduleException) when (rule.Schedule!.Search.Contains("lookup", StringComparison.OrdinalIgnoreCase))
+        catch (ScheduleException) when (Mentions("lookup") || Mentions("listed_in"))
         {
             if (TryParseExact() is { } query) return query;
             throw;
         }
+
+        bool Mentions(string word) => rule.Schedule!.Search.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 
     private ScheduledQuery? TryParseExact()

@@ -28,6 +28,8 @@ public sealed class OwnParsersTests : OperatorCommands
     {
         var order = new FakeOrder(Configs[0].Domain);
         foreach (var replica in Replicas) replica.Order = order;
+        foreach (var file in Directory.GetFiles(DomainDirectory, "rules.yaml", SearchOption.AllDirectories))
+            await File.WriteAllTextAsync(file, Rule("user.name == root")); // The built-in rules take seconds to compile.
         var rules = Path.GetDirectoryName(Write("rules/door.yaml", Rule("labels.verdict == denied")))!;
         var parsers = Path.GetDirectoryName(Write("parsers/doord.yaml", Parser))!;
         Assert.Equal(1, (await InProcess.RunAsync("rules", "test", rules)).Code);
@@ -40,7 +42,8 @@ public sealed class OwnParsersTests : OperatorCommands
         Assert.Equal(0, (await DoAsync("rules", "test", rules)).Code);
         var backtest = await DoAsync("rules", "backtest", "--rules", tagged, "--input", Write("door.log", $"{Line}\n"), "--json");
         Assert.Contains("192.0.2.72", backtest.Output, StringComparison.Ordinal);
-        Assert.Equal(0, (await DoAsync("rules", "apply", tagged, "--yes")).Code);
+        var (code, _, error) = await DoAsync("rules", "apply", tagged, "--yes");
+        Assert.True(code == 0, error);
     }
 
     [Fact]

@@ -43,15 +43,14 @@ public sealed class CaseworkTests
         Assert.Equal(Invalid, Edit(edit with { Incident = $"{Alarm.Of(BuiltInRule.NodeDown, "db", 1).Id}" }));
         Assert.Equal(Invalid, Edit(edit with { Attachments = [Search with { Result = new(["a"], [["1", "2"]], []) }] }));
         Assert.Null(Edit(edit));
+        Assert.Equal(["incidents"], _rig.Test.Ledger.Leaves[(int)CaseOf(edit.Incident).Entries[0].Ledger!].Fields);
         Assert.Equal(Invalid, Edit(edit));
         Restart();
 
         var alarm = Assert.Single(_rig.State.Correlation.Store.After(0, 100).Alarms).Read();
         Assert.Equal(("Beaconing", AlarmSeverity.High, edit.Incident), (alarm.Title, alarm.Severity, $"{alarm.Incident}"));
         Assert.Superset(_rig.State.Domain.Channels.Select(channel => channel.Name).ToHashSet(), alarm.Channels.ToHashSet());
-        var file = CaseOf(edit.Incident);
-        Assert.Equal(["user.name=ann"], Assert.Single(file.Attachments()).Result!.Lines());
-        Assert.Equal(["incidents"], _rig.Test.Ledger.Leaves[(int)file.Entries[0].Ledger!].Fields);
+        Assert.Equal(["user.name=ann"], Assert.Single(CaseOf(edit.Incident).Attachments()).Result!.Lines());
         Assert.Null(Edit(new(Detach, edit.Incident, Attachments: [Search])));
         Assert.Empty(CaseOf(edit.Incident).Attachments());
     }
