@@ -23,7 +23,9 @@ internal sealed class HuntReader(CaseReader reader, CaseAttachment search, UserQ
         var ofRows = request with { Kind = SearchKind.Table, Stages = Plan.Text, Limit = CaseResult.MaxRows };
         var found = (await reader.AskAsync(ofRows, cancel)).Read()!;
         var names = found.Rows!.SelectMany(row => row.EnumerateObject(), (_, member) => member.Name);
-        var columns = (found.Columns?.Select(one => one.Name) ?? Plan.Columns).Union(names).Take(CaseResult.MaxColumns).ToList();
+        var own = found.Columns?.Select(one => one.Name) ?? Plan.Columns;
+        var areEvents = Plan.ReturnsEvents && found.Rows!.All(row => row.TryGetProperty("event.original", out _));
+        var columns = own.Union(areEvents ? ["@timestamp", "event.original"] : names).Take(CaseResult.MaxColumns).ToList();
         var room = CaseResult.MaxLength - columns.Sum(name => name.Length);
         var rows = found.Rows!.Select(row => columns.ConvertAll(name => Shorten(TextOf(row, name))))
             .TakeWhile(cells => (room -= cells.Sum(cell => cell.Length)) >= 0).ToList();

@@ -62,6 +62,7 @@ public sealed record AlarmLines(IReadOnlyList<AlarmLine> Lines, string? Note = n
     {
         if (detail is { Alarm: null, Error: AlarmDetail.Absent }) return new([], "The cores no longer retain this alarm or its log lines.");
         if (detail.Alarm is not { } alarm) return new([], $"Its log lines cannot be read: {detail.Error}.", HasFailed: true);
+        if (alarm.Rule == BuiltInRule.Manual.Id) return new([], "An analyst opened this case. Its attachments have what was found.");
         if (alarm.Edge.Length == 0) return new([], "The cores raised this alarm without log lines.");
         if (alarm.Events.Count == 0) return new([], "It lists no log lines. They may have been erased.");
         var lines = detail.Events.Take(1).Concat(detail.Events.Skip(1).TakeLast(2)).Select(AlarmLine.Parse).ToList();

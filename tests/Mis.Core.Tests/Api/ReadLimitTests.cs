@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Query.Tables;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -53,6 +54,17 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     public async Task A_stage_cannot_probe_the_assets_or_lists(string stages) => Assert.All(
         await GetRestrictedAsync($"/v1/search?first=1&last=3&result=table&stages={stages}"),
         response => Assert.Contains(SearchApi.LookupIsRestricted, response.Body, StringComparison.Ordinal));
+
+    [Fact]
+    public async Task A_filter_cannot_probe_a_table()
+    {
+        const string Search = "/v1/search?first=1&last=3&where=source.ip+listed_in+watched";
+        var table = LookupTable.Create("watched", ["ip"], [[Visible]]);
+        var edit = TableEdit.Plan(new(0, [], []), table.Name, table.Revision, table.Content)[0].ToText();
+        Assert.Null(core.Replica.Order!.Force(new(DecisionKind.Tables, 1, "operator", DateTimeOffset.UtcNow, edit, default)));
+        Assert.Contains(Visible, (await GetAsync(core.Admin, Search)).Body, StringComparison.Ordinal);
+        Assert.All(await GetRestrictedAsync(Search), response => Assert.Equal(HttpStatusCode.BadRequest, response.Status));
+    }
 
     [Fact]
     public async Task An_event_or_alarm_of_another_channel_is_not_found()
