@@ -102,20 +102,20 @@ internal static class CheckConfigCommand
         }
     }
 
-    private static IReadOnlyList<ConfigError> Check(string path, OwnParsers parsers, HashSet<string> warnings) => FileCheck.KindOf(path) switch
+    private static IReadOnlyList<ConfigError> Check(string path, OwnParsers own, HashSet<string> warnings) => FileCheck.KindOf(path) switch
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when Path.GetFileName(path) == NewWarden.FileName =>
             Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Systemd, errors)?.Dispose()),
-        _ when FileCheck.CheckCollectionFile(path, parsers.Set) is { } found => found,
+        _ when FileCheck.CheckCollectionFile(path, own.Set) is { } found => found,
         "nodes" => DomainDescription.Load(path).Errors,
-        "rules" => Check(path, (file, errors) => CheckRuleSource(file, parsers, errors, warnings)),
+        "rules" => Check(path, (file, errors) => CheckRuleSource(file, own, errors, warnings)),
         "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => TeamSettings.Load(path).Errors,
-        _ => [.. CheckNode(path, parsers, warnings), .. CheckParts(path, warnings), .. CheckMembersBeside(path)],
+        _ => [.. CheckNode(path, own, warnings), .. CheckParts(path, warnings), .. CheckMembersBeside(path)],
     };
 
     private static IReadOnlyList<ConfigError> CheckMembers(string path) =>

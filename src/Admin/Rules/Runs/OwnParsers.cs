@@ -1,6 +1,5 @@
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
@@ -37,7 +36,7 @@ internal sealed record OwnParsers(ParserSet Set, IReadOnlyList<StepOptions> Step
     /// <summary>Adds a domain's central configurations to local parsers. A restricted reader gets only the local ones.</summary>
     public static async Task<OwnParsers> ReadAsync(OperationContext context, ParserSet local, CancellationToken cancel)
     {
-        if (context.IsRestricted || !context.Has(Feature.Fleet)) return new(local, []);
+        if (context.IsRestricted) return new(local, []);
         var fleet = await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel) ?? throw context.Unknown("the central parsers");
         var (set, steps) = CentralCheck.Combine(local, fleet.InForce().Select(one => (one.Target, one.Target, one.Text)), new());
         return new(set, steps);
