@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Contracts;
@@ -17,27 +18,25 @@ internal sealed record VerifiedExport(
 /// <summary>Checks an export offline. The methods throw <see cref="FormatException"/> with the first failure.</summary>
 internal static class ExportVerifier
 {
-    /// <summary>Checks a folder. Without a trusted policy, it uses the one in the folder.</summary>
-    public static VerifiedExport Verify(string directory, Func<Checkpoint, Policy>? trusted)
+    /// <summary>Checks a folder, or the ZIP file of one. Without a trusted policy, it uses the one in the export.</summary>
+    public static VerifiedExport Verify(string path, Func<Checkpoint, Policy>? trusted)
     {
-        HashSet<string> covered = [ReadmeFile, EvidenceExport.PolicyFile];
-        var export = Verify(Read, trusted);
-        var added = new DirectoryInfo(directory).EnumerateFileSystemInfos().Select(entry => entry.Name).Except(covered);
-        return string.Join(", ", added.Order(StringComparer.Ordinal)) is [_, ..] names
-            ? throw new FormatException($"the export's own files are valid, but these are not part of it: {names}")
-            : export;
-
-        byte[] Read(string name)
+        if (!File.Exists(path))
+            return VerifyAll(name => ReadFile(path, name), () => Directory.GetFileSystemEntries(path).Select(Path.GetFileName)!, trusted);
+        try
         {
-            covered.Add(name);
-            return new FileInfo(Path.Combine(directory, name)) switch
-            {
-                { Exists: false } => throw new FormatException($"{directory} has no {name}"),
-                { LinkTarget: not null } => throw new FormatException($"{name} is a symbolic link"),
-                { Length: > EvidenceLimits.MaxRecordBytes } => throw new FormatException($"{name} is larger than any record"),
-                { Length: 0 } => [], // Also a pipe or a device, which would block.
-                var file => File.ReadAllBytes(file.FullName),
-            };
+            using var zip = new FileInfo(path).Length > 0 ? ZipFile.OpenRead(path) : throw new InvalidDataException("It is empty.");
+            var folder = zip.Entries is [var first, ..] && first.FullName.Split('/') is [var top, _, ..] ? $"{top}/" : "";
+            if (zip.Entries.CountBy(entry => entry.FullName).FirstOrDefault(name => name.Value > 1).Key is { } repeated)
+                throw new FormatException($"{path} has {repeated} more than once"); // Unpacking it could give the unchecked one.
+            var names = zip.Entries.Select(entry => entry.FullName).Where(name => name != folder)
+                .Select(name => name.StartsWith(folder, StringComparison.Ordinal) ? name[folder.Length..] : $"../{name}");
+            return VerifyAll(
+                name => ReadEntry(zip.GetEntry(folder + name) ?? throw new FormatException($"{path} has no {name}")), () => names, trusted);
+        }
+        catch (Exception invalid) when (invalid is InvalidDataException or EndOfStreamException)
+        {
+            throw new FormatException($"{path} is neither a folder nor an intact ZIP file: {invalid.Message}", invalid);
         }
     }
 
@@ -91,6 +90,39 @@ internal static class ExportVerifier
                 throw new FormatException($"{name}: {invalid.Message}", invalid);
             }
         }
+    }
+
+    private static VerifiedExport VerifyAll(Func<string, byte[]> read, Func<IEnumerable<string>> list, Func<Checkpoint, Policy>? trusted)
+    {
+        HashSet<string> covered = [ReadmeFile, EvidenceExport.PolicyFile];
+        var export = Verify(Read, trusted);
+        return string.Join(", ", list().Except(covered).Order(StringComparer.Ordinal)) is [_, ..] names
+            ? throw new FormatException($"the export's own files are valid, but these are not part of it: {names}")
+            : export;
+
+        byte[] Read(string name)
+        {
+            covered.Add(name);
+            return read(name);
+        }
+    }
+
+    private static byte[] ReadFile(string directory, string name) => new FileInfo(Path.Combine(directory, name)) switch
+    {
+        { Exists: false } => throw new FormatException($"{directory} has no {name}"),
+        { LinkTarget: not null } => throw new FormatException($"{name} is a symbolic link"),
+        { Length: > EvidenceLimits.MaxRecordBytes } => throw new FormatException($"{name} is larger than any record"),
+        { Length: 0 } => [], // Also a pipe or a device, which would block.
+        var file => File.ReadAllBytes(file.FullName),
+    };
+
+    private static byte[] ReadEntry(ZipArchiveEntry entry)
+    {
+        if (entry.Length is < 0 or > EvidenceLimits.MaxRecordBytes) throw new FormatException($"{entry.Name} is larger than any record");
+        using var content = entry.Open();
+        var bytes = new byte[entry.Length];
+        content.ReadExactly(bytes);
+        return bytes;
     }
 
     private static bool IsSignedBy(SigningDealing key, byte[] manifest, byte[] signature)

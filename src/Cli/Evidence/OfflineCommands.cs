@@ -9,7 +9,7 @@ internal static class OfflineCommands
 {
     public static Command CreateVerify()
     {
-        var folder = new Argument<string>("DIR") { Description = "The folder that massif evidence export wrote." };
+        var folder = new Argument<string>("DIR") { Description = "A folder from massif evidence export, or a ZIP file from the console." };
         var policy = new Option<string?>("--policy")
         {
             Description = "The file that massif ledger policy wrote, from a source that you trust. Default: the copy in the folder.",

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Client;
@@ -49,8 +50,11 @@ public sealed class ExportTests : IAsyncLifetime
         Assert.Matches("not an empty directory", await RunAsync(1, "evidence", "export", record, "--out", It.At("a")));
         await PrintsAsync("(?s)(for counsel.*){3}", "history");
         await AnyChangeIsDetectedAsync(It.At("b"));
+        Assert.StartsWith("VALID", (await VerifyZipAsync("valid.zip")).Output, StringComparison.Ordinal);
         await File.WriteAllTextAsync(It.At("b/added"), "x");
         Assert.Matches("not part of it: added", (await InProcess.RunAsync("evidence", "verify", It.At("b"))).Error);
+        Assert.Matches("not part of it: added", (await VerifyZipAsync("added.zip")).Error);
+        Assert.Matches("nor an intact ZIP file", (await InProcess.RunAsync("evidence", "verify", It.At("b/added"))).Error);
 
         var recipient = await ShellAsync(It.At(""), "age-keygen -o identity && age-keygen -y identity");
         string[] backup = ["evidence", "backup", "--to", It.At("backup"), "--recipient", recipient.Trim()];
@@ -170,6 +174,14 @@ public sealed class ExportTests : IAsyncLifetime
             Assert.True(code == 1 && error.Contains(Path.GetFileName(file), StringComparison.Ordinal), $"{file}: {error}");
             await File.WriteAllBytesAsync(file, original);
         }
+    }
+
+    // Like the console's download, it has the files in a folder.
+    private async Task<(string Output, string Error)> VerifyZipAsync(string name)
+    {
+        await ZipFile.CreateFromDirectoryAsync(It.At("b"), It.At(name), CompressionLevel.Fastest, includeBaseDirectory: true);
+        var (_, output, error) = await InProcess.RunAsync("evidence", "verify", It.At(name));
+        return (output, error);
     }
 
     private Domain.DomainDescription Reread()
