@@ -41,6 +41,14 @@ public sealed class ResponseEnforcementTests(ITestOutputHelper output)
         await RestrictionsAsync(command => !command.IsPresentAt(DateTimeOffset.UtcNow));
         Assert.True(await ConnectsAsync(sql));
 
+        // A block of an address closes every port, and lifting it opens them at once.
+        await RunAsync("block", web.Address, "--yes");
+        await BlocksAsync(command => command.State == CommandStage.Active);
+        Assert.False(await ConnectsAsync(ssh));
+        await RunAsync("unblock", web.Address);
+        await BlocksAsync(command => !command.IsPresentAt(DateTimeOffset.UtcNow));
+        Assert.True(await ConnectsAsync(ssh));
+
         // An isolated host still receives logs and commands, and still reports.
         var inbound = await RunAsync("command", "restrict", "any", db.Address, "any", "--yes");
         await RunAsync("command", "restrict", db.Address, "any", "any", "--yes");
@@ -63,9 +71,13 @@ public sealed class ResponseEnforcementTests(ITestOutputHelper output)
             return text;
         }
 
-        Task RestrictionsAsync(Predicate<CommandRecord> holds) => Wait.UntilAsync(
+        Task RestrictionsAsync(Predicate<CommandRecord> holds) => UntilAllAsync(CommandVerb.Restrict, holds);
+
+        Task BlocksAsync(Predicate<CommandRecord> holds) => UntilAllAsync(CommandVerb.Deny, holds);
+
+        Task UntilAllAsync(CommandVerb verb, Predicate<CommandRecord> holds) => Wait.UntilAsync(
             async () => (await domain.Client.GetCommandsAsync(null, default)).Commands.Values
-                .Where(command => command.Action == CommandVerb.Restrict).ToList() is [_, ..] found && found.TrueForAll(holds),
+                .Where(command => command.Action == verb).ToList() is [_, ..] found && found.TrueForAll(holds),
             edge.LastWords);
 
         async Task<string> DroppedAsync() =>
