@@ -26,6 +26,13 @@ updates:
       - dependency-name: SharpCompress
         versions: [1.0.0]
 
+  - package-ecosystem: npm
+    directory: /tests/WebConsole.Tests/Users/Provider
+    schedule:
+      interval: monthly
+    commit-message:
+      prefix: tests
+
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule:
