@@ -38,6 +38,27 @@ public static class PageActions
         () => Task.FromResult(HttpUtility.ParseQueryString(new Uri(page.Url).Query)[name] == value),
         () => $"The parameter {name} never became {value}: {page.Url}");
 
+    /// <summary>Presses a button that asks for confirmation, and then the one that confirms.</summary>
+    public static async Task ConfirmAsync(this IPage page, string button, string confirmation)
+    {
+        foreach (var name in new[] { button, confirmation })
+            await page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+    }
+
+    /// <summary>Does something that makes the page ask a question, answers it, and returns it.</summary>
+    public static async Task<string> AnswerAsync(this IPage page, Func<Task> action, bool accept)
+    {
+        var asked = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
+        void OnDialog(object? sender, IDialog dialog) => asked.TrySetResult(dialog);
+        page.Dialog += OnDialog;
+        var acting = action();
+        var question = await Wait.ForAsync(asked.Task);
+        page.Dialog -= OnDialog;
+        await (accept ? question.AcceptAsync() : question.DismissAsync());
+        await acting;
+        return question.Message;
+    }
+
     /// <summary>Chooses a file. Unlike Playwright's own action, it waits until the input is enabled, as a user must.</summary>
     public static async Task UploadAsync(this ILocator input, string name, byte[] content)
     {

@@ -21,7 +21,7 @@ internal sealed record InviteResult(AgentToken Token, string Line, OperationExce
 /// <summary>Creates the tokens with which agents enroll.</summary>
 internal static class AgentInvitations
 {
-    private const int Port = 2515;
+    public const int Port = 2515;
 
     public static async Task<InviteResult> CreateAsync(OperationContext context, InviteRequest request, CancellationToken cancel)
     {

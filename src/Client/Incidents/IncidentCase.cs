@@ -11,6 +11,8 @@ namespace Massif.Client;
 /// <param name="File">Its case. Where the cores have none, it is made from the notes on its alarms.</param>
 public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
 {
+    private const string Automatic = "the cores"; // No user has a name with a space.
+
     /// <summary>Gets the commands about its alarms and addresses, with their state in words.</summary>
     public IReadOnlyList<(CommandRecord Command, string State)> Blocks { get; init; } = [];
 
@@ -37,15 +39,15 @@ public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
         return new(incident, state, file.Owner is null ? [] : [file.Owner]);
     }
 
-    /// <summary>Completes a case with the notes that only its alarms have: those from before an upgrade or a split.</summary>
+    /// <summary>Completes a case with the notes that only its alarms have: automatic ones, and those before an upgrade or a split.</summary>
     public static IncidentCase Of(IncidentInfo info, CaseFile file, AlarmWork work)
     {
         var triaged = info.Incident.Alarms.Select(alarm => work.Triage.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>().ToList();
         var known = file.Entries.Select(entry => (entry.Time, entry.By)).ToHashSet();
         var others = from one in triaged
                      from note in one.Notes
-                     where note.By is not null && !known.Contains((note.Time, note.By))
-                     group (one.Alarm, note.Action) by (note.Time, By: note.By!, note.Did, note.Text) into same
+                     where note.By is null || !known.Contains((note.Time, note.By))
+                     group (one.Alarm, note.Action) by (note.Time, By: note.By ?? Automatic, note.Did, Text: TextOf(note)) into same
                      let first = same.First()
                      select new CaseEntry(
                          same.Key.Time, same.Key.By, first.Action ?? Change.Of(same.Key.Did), same.Key.Text, first.Alarm, same.Count());
@@ -56,6 +58,8 @@ public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
         }
 
         return new(info, file with { Entries = [.. file.Entries.Concat(others).OrderBy(entry => entry.Time)] });
+
+        static string? TextOf(AlarmNote note) => ChangeWording.Of(note.Cause, note.Text);
     }
 
     /// <summary>Returns what was done, with the decisions of one action as one entry.</summary>

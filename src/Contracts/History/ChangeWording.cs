@@ -53,6 +53,7 @@ public static class ChangeWording
         "evidence.kept" => $"{c["label"]} kept for {c["period"]} as record {c["id"]}",
         "evidence.read" => $"record {c["id"]} read" + (c["reason"] is { Length: > 0 } reason ? $": {reason}" : ""),
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
+        "output.changed" => $"output {c["output"]}: {(c["key"] is "to" ? "destination" : $"setting {c["key"]}")} changed",
         "output.resumed" => $"output {c["output"]} resumed",
         "output.retried" => $"output {c["output"]} retries rejected records",
         "signing.dealt" => $"new key {c["key"]} for signing evidence, shared {c["threshold"]} of {c["holders"]}",

@@ -46,19 +46,14 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
 
     protected override string StatusAdvice => "Check the Topology page and try again.";
 
+    /// <summary>Returns whether the error of an operation says that the change has become a proposal.</summary>
+    public static bool IsProposal(string? error) => error?.StartsWith(Proposed, StringComparison.Ordinal) is true;
+
     /// <summary>Runs an operation. Returns its error; null if it succeeded.</summary>
-    public async Task<string?> TryAsync(Func<OperationContext, Task> operation)
-    {
-        try
-        {
-            await operation(this);
-            return null;
-        }
-        catch (Exception failure) when (failure is OperationException or IOException or UnauthorizedAccessException)
-        {
-            return failure.Message;
-        }
-    }
+    public Task<string?> TryAsync(Func<OperationContext, Task> operation) => TryAsync(operation, ErrorWording.ForForm);
+
+    /// <summary>The same for a text that the user has edited. The error has a line for each mistake in it.</summary>
+    public Task<string?> TryTextAsync(Func<OperationContext, Task> operation) => TryAsync(operation, ErrorWording.ForText);
 
     /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain or all tenants.</summary>
     public bool Hides(string path) => path switch
@@ -91,4 +86,17 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
 
     protected override (string Id, Key Key) SignerOf(string kind) =>
         key is not null && user.MayDecide(kind) ? (user.Signer, key.Key) : throw Failure.NotDone(Forbidden);
+
+    private async Task<string?> TryAsync(Func<OperationContext, Task> operation, Func<IEnumerable<string>, string> describe)
+    {
+        try
+        {
+            await operation(this);
+            return null;
+        }
+        catch (Exception failure) when (failure is OperationException or IOException or UnauthorizedAccessException)
+        {
+            return failure is OperationException known ? describe(known.Lines) : failure.Message;
+        }
+    }
 }

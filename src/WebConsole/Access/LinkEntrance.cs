@@ -30,7 +30,8 @@ internal sealed class LinkEntrance(SignInKey signIn, ConsoleAudit audit, string?
         {
             if (request.Query.ContainsKey("key")) audit.RecordFailure(context, null, "wrong_link");
             return RefusalPage.SendAsync(
-                context, 401, "Please sign in", "Open the URL that the console printed at startup. It ends with ?key= and a secret.");
+                context, 401, "Please sign in", "Open the URL that the console printed at startup. It ends with ?key= and a secret.",
+                RefusalPage.StartConsole);
         }
 
         ConnectionLimiter.Pass(context);

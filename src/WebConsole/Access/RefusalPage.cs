@@ -6,11 +6,12 @@ namespace Massif.WebConsole.Access;
 /// <summary>A page that says why there is no other one. It needs no file, because those need a session.</summary>
 internal static class RefusalPage
 {
-    private const string StartConsole =
+    /// <summary>The advice of a personal console to whoever lacks its link.</summary>
+    public const string StartConsole =
         "Start a console with <code>massif console</code>. If you have just followed a link to this page, reload it.";
 
     /// <summary>Sends it.</summary>
-    public static Task SendAsync(HttpContext context, int status, string title, string help, string nextHtml = StartConsole)
+    public static Task SendAsync(HttpContext context, int status, string title, string help, string nextHtml = "")
     {
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/html; charset=utf-8";

@@ -14,6 +14,9 @@ internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, Cur
     /// <summary>Gets whether the replicas have answered once.</summary>
     public bool IsKnown => watch.Now != AlarmWork.None;
 
+    /// <summary>Gets whether they have answered the last question.</summary>
+    public bool IsCurrent => watch.Now.Answered;
+
     /// <summary>Gets an object that is another one after each change.</summary>
     public object Version => watch.Now.Triage;
 

@@ -177,6 +177,47 @@ document.addEventListener("keydown", event => {
   if (event.key === "Escape") for (const cancel of document.querySelectorAll("[data-escape]")) cancel.click();
 });
 
+// A button that appears under the pointer, such as Apply after Review, does not get the rest of a double click or of a held key.
+const buttonOf = event => event.target.closest?.("button, fluent-button");
+let firstClicked;
+addEventListener("click", event => {
+  const label = buttonOf(event)?.textContent;
+  if (event.detail === 1) firstClicked = label;
+  if (event.detail < 2 || label === undefined || label === firstClicked) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, true);
+addEventListener("keydown", event => {
+  if (!event.repeat || event.key !== "Enter" || !buttonOf(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, true);
+
+// Browsers submit a form with several fields on Enter only if its button is a native one.
+document.addEventListener("keydown", event => {
+  const field = event.target;
+  if (event.key !== "Enter" || event.isComposing || event.defaultPrevented || !field.matches?.("form input")) return;
+  const button = field.form.querySelector("fluent-button[type=submit]");
+  if (!button || field.form.querySelectorAll("input:not([type=checkbox], [type=radio])").length < 2) return;
+  event.preventDefault();
+  if (button.hasAttribute("disabled") || event.repeat) return;
+  field.dispatchEvent(new Event("change", { bubbles: true }));
+  field.form.requestSubmit();
+});
+
+// Browsers silently cut a text that exceeds maxlength. It is refused as a whole instead.
+document.addEventListener("beforeinput", event => {
+  const field = event.target;
+  if (!(field.maxLength > 0) || !event.data || event.isComposing) return;
+  const length = field.value.length - (field.selectionEnd - field.selectionStart) + event.data.replaceAll("\r\n", "\n").length;
+  if (length <= field.maxLength) return;
+  event.preventDefault();
+  const count = number => number.toLocaleString("en");
+  field.setCustomValidity(`Not inserted: the text would have ${count(length)} characters, and the limit is ${count(field.maxLength)}.`);
+  field.reportValidity();
+  for (const next of ["keydown", "input", "blur"]) field.addEventListener(next, () => field.setCustomValidity(""), { once: true });
+});
+
 const fluent = await import(document.body.dataset.fluent);
 fluent.beforeWebStart({});
 const retryIntervalMilliseconds = retry => Math.min(500 * retry, 5000);

@@ -51,5 +51,6 @@ internal sealed class TenantRouter(TenantSites sites, string own, IReadOnlyList<
 
     // The same for a tenant that does not exist, so that nobody can probe for the names of others.
     private static Task RejectAsync(HttpContext context) => RefusalPage.SendAsync(
-        context, StatusCodes.Status404NotFound, "Page not found", "The address is wrong, or you have no access to it.");
+        context, StatusCodes.Status404NotFound, "Page not found", "The address is wrong, or you have no access to it.",
+        """<a href="/">Open your start page</a>""");
 }

@@ -95,7 +95,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await ann.Page.GetByText("All exceptions").ClickAsync();
         await ann.Page.GetByText("our own scanner").WaitForAsync();
         await ann.CheckBothAsync("exceptions");
-        await ann.Page.GetByLabel("End exception 1").ClickAsync();
+        await ann.Page.ConfirmAsync("End: exception 1", "End now");
         await ann.Page.GetByText("ended by ann").WaitForAsync();
     }
 

@@ -23,6 +23,7 @@ public sealed class CasePageTests() : AlarmPages()
         await page.GetByLabel("Merge with").SelectOptionAsync(first);
         await Button(ann, "Merge").ClickAsync();
         await page.GetByText("ann merged with 1 incident").WaitForAsync();
+        await Expect(page.Locator("#timeline")).ToContainTextAsync("2 alarms");
 
         await page.GotoAsync("/search?where=source.ip:192.0.2.1");
         await page.Locator(".search-results tbody tr button").First.ClickAsync();

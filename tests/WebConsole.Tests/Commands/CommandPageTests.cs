@@ -31,11 +31,11 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await olga.CheckBothAsync("commands");
         await olga.Page.GetByText("Deny 198.51.100.7").ClickAsync();
         await olga.Page.GetByText("2 events").WaitForAsync();
-        await Button(olga, "Approve").ClickAsync();
+        await olga.Page.ConfirmAsync("Approve", "Approve now");
         await olga.Page.GetByText("approved by olga").WaitForAsync();
         await olga.CheckBothAsync("a command");
         await olga.Page.GetByLabel("Reason").FillAsync("it was a customer");
-        await Button(olga, "Undo").ClickAsync();
+        await olga.Page.ConfirmAsync("Undo", "Undo now");
         await olga.Page.GetByText("undone by olga").WaitForAsync();
         Assert.EndsWith("undone: it was a customer", Team.Order.History[^1].Changes.Single(), StringComparison.Ordinal);
 
@@ -51,7 +51,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.0/24]");
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/blocks");
         await olga.Page.GetByText("Deny 198.51.100.7").ClickAsync();
-        await Button(olga, "Undo").ClickAsync();
+        await olga.Page.ConfirmAsync("Undo", "Undo now");
         await Expect(olga.Page.Locator("main .rule-note")).ToHaveTextAsync(["The block of 198.51.100.0/24 still applies."]);
         await olga.CheckBothAsync("a block that is undone");
     }

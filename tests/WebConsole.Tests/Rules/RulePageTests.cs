@@ -2,6 +2,7 @@ using System.Text;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.WebConsole.Access;
@@ -131,9 +132,26 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "Preview", "matches 6 of the rule's 12 events");
         await open.CheckBothAsync("tuning");
         await ClickAsync(page, "Create exception", "ignores events");
+        await page.GetByLabel("Summary").GetByText("ann: being rebuilt").WaitForAsync();
+        await open.CheckBothAsync("a rule with an exception");
         await page.GetByText("All exceptions").ClickAsync();
-        await page.GetByLabel("End exception 1").ClickAsync();
+        await page.ConfirmAsync("End: exception 1", "End now");
         await page.GetByText("ended by ann").WaitForAsync();
+    }
+
+    [ToolFact("chromium")]
+    public async Task A_review_names_the_exceptions_that_end_and_the_list_that_is_missing()
+    {
+        _team.Decide(DecisionKind.Tuning, $"{new TuningEdit(TuningEdit.Except, ["ssh-bruteforce"], "a test", 3_600, "host.name == a")}");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules/ssh-bruteforce");
+        var page = open.Page;
+        await ClickAsync(page, "Remove", "This ends these exceptions");
+        await open.CheckBothAsync("the removal of a rule");
+        await page.GotoAsync("/rules/-/new");
+        await page.GetByLabel("Rule definition").FillAsync(
+            "rules:\n  - {id: listed, version: 1, title: Listed, severity: low, where: source.ip listed_in nolist, key: [source.ip]}");
+        await page.GetByText("The cores will refuse this rule").WaitForAsync();
+        await Expect(page.GetByText("The rule is valid")).ToHaveCountAsync(0);
     }
 
     [ToolFact("chromium")]

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;
@@ -85,7 +86,7 @@ public sealed class TeamPageTests : IAsyncLifetime
             await alice.Page.GetByText(button, new() { Exact = true }).ClickAsync();
             await alice.Page.GetByText("Please sign in again").WaitForAsync();
             await SignInAsync(alice, "alice");
-            await Expect(alice.Page).ToHaveURLAsync(page);
+            await Expect(alice.Page).ToHaveURLAsync(new Regex($@"{page}(\?|$)"));
             await alice.Page.WaitForLoadStateAsync();
         }
 
@@ -98,7 +99,16 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByText("Change password").ClickAsync();
         await alice.Page.GetByText("Please sign in again").WaitForAsync();
         await SignInAsync(alice, "alice"); // With the password as it was.
-        await Expect(alice.Page).ToHaveURLAsync("/account");
+        await alice.Page.GetByText("so nothing was changed").WaitForAsync();
+
+        await alice.Page.GotoAsync($"{Address}/users");
+        _team!.Clock.By += TimeSpan.FromMinutes(10);
+        await alice.Page.GetByLabel("Name", new() { Exact = true }).FillAsync("carol");
+        await alice.Page.GetByText("Add", new() { Exact = true }).ClickAsync();
+        await alice.Page.GetByText("Please sign in again").WaitForAsync();
+        await SignInAsync(alice, "alice");
+        await alice.Page.GetByText("so nothing was changed").WaitForAsync();
+        await Expect(alice.Page.GetByLabel("Name", new() { Exact = true })).ToHaveValueAsync("carol");
     }
 
     [ToolFact("chromium")]

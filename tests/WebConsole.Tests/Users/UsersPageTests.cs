@@ -22,12 +22,17 @@ public sealed class UsersPageTests
         await page.GetByText("Change bob from viewer to analyst?").WaitForAsync();
         await Expect(role).ToBeFocusedAsync();
         await ClickAsync(page, "Remove role");
-        await page.GetByText("Remove the role of the group soc?").WaitForAsync();
+        await page.GetByText("The members of soc lose this role.").WaitForAsync();
         await ada.CheckBothAsync("questions about rights");
-        await ClickAsync(page, "No", "Cancel");
+        await page.Keyboard.PressAsync("Escape");
+        await page.Locator(".user-question").GetByText("Cancel").ClickAsync();
         await Expect(role).ToHaveValueAsync("Viewer");
-        await page.GetByLabel("Remove bob").DblClickAsync();
-        await ClickAsync(page, "No");
+        await page.GetByLabel("Remove: bob").DblClickAsync();
+        await page.Locator(".people .confirm").GetByText("Cancel").ClickAsync();
+        await page.GetByLabel("Group", new() { Exact = true }).FillAsync("everyone");
+        await page.GetByLabel("Its role").SelectOptionAsync("Administrator");
+        await page.GetByText("Set role").DblClickAsync();
+        await page.GetByText("Every member of everyone can sign in as administrator").WaitForAsync();
         await page.GetByLabel("Channels visible to bob").FillAsync("events");
         await role.SelectOptionAsync("Operator");
         await page.GetByText("Change bob from viewer to operator for events only?").WaitForAsync();
@@ -63,7 +68,7 @@ public sealed class UsersPageTests
         await page.GotoAsync("/account");
         await page.GetByLabel("Current password").FillAsync(TestTeam.Password);
         await page.GetByLabel("New password").FillAsync("another good password");
-        await ClickAsync(page, "Change password");
+        await page.GetByLabel("New password").PressAsync("Enter");
         await page.GetByText("Password updated").WaitForAsync();
 
         await Wait.UntilAsync(() => team.Order.Audit.Any(record => record.Action == AccountAction.PasswordChanged));

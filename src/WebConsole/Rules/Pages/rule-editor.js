@@ -25,14 +25,20 @@ async function reportChange(area, owner) {
 
 export function attach(area, text, owner) {
   let timer;
+  const report = () => {
+    timer = clearTimeout(timer);
+    reportChange(area, owner);
+  };
   area.value = text;
   area.disabled = false;
   paint(area);
   area.addEventListener("input", () => {
     paint(area);
     clearTimeout(timer);
-    timer = setTimeout(() => reportChange(area, owner), 300);
+    timer = setTimeout(report, 300);
   });
+  // A click on a link must find the page aware of the change.
+  area.addEventListener("blur", () => timer && report());
   area.addEventListener("keydown", event => {
     if (event.key !== "Enter" || event.isComposing || area.readOnly) return;
     const [, indent] = parts.exec(area.value.slice(0, area.selectionStart).split("\n").pop());
@@ -53,7 +59,7 @@ export function moveTo(area, line, column) {
   const index = area.value.split("\n", line - 1).reduce((sum, text) => sum + text.length + 1, column - 1);
   area.focus({ preventScroll: true });
   area.setSelectionRange(index, index);
-  area.previousElementSibling.children[line - 1]?.scrollIntoView({ block: "nearest" });
+  area.previousElementSibling.children[line - 1]?.scrollIntoView({ block: "nearest", inline: "start" });
 }
 
 export function download(name, text) {
