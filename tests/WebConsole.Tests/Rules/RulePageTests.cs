@@ -39,7 +39,12 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _archive.Dispose();
 
-    private string DeployedText => PackedText.Unpack(_team.Order.Rules.Text, out _)!;
+    // A large file is deployed in parts.
+    private async Task<string?> ReadDeployedAsync()
+    {
+        using var client = new VotingClient(_team.Replicas.Options);
+        return await client.GetRuleFileAsync(_team.Order.Rules.Text, default);
+    }
 
     [ToolFact("chromium")]
     public async Task A_search_becomes_a_rule_or_is_refused()
@@ -90,20 +95,21 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "Review changes", "Add my-rule");
         await ClickAsync(page, "Apply", "Duplicate");
         await page.Locator("h1").WaitForPropertyAsync("innerText", "^<img src=x>");
-        var applied = DeployedText;
+        var applied = await ReadDeployedAsync();
         Assert.Contains(comment, applied, StringComparison.Ordinal);
 
         await ClickAsync(page, "Remove");
         await ClickAsync(page, "Remove rule", "New rule");
-        Assert.Equal(ShippedRules.Text, DeployedText);
+        Assert.Equal(ShippedRules.Text, await ReadDeployedAsync());
         await page.GetByText("Version history").ClickAsync();
         await page.GetByText("initial rules").WaitForAsync();
         await open.CheckBothAsync("history");
         await ClickAsync(page, "Compare", "Add my-rule");
         await ClickAsync(page, "Roll back", "Rolled back to version");
-        Assert.Equal(applied, DeployedText);
+        Assert.Equal(applied, await ReadDeployedAsync());
 
-        var automatic = _team.Order.History[^2] with { Number = 99, Operator = "rule ann" };
+        var automatic = _team.Order.History.Last(one => one.Lines().Any(line => line.Contains("removed", StringComparison.Ordinal)))
+            with { Number = 99, Operator = "rule ann" };
         foreach (var core in _team.Replicas.Replicas) core.History = [.. _team.Order.History, automatic];
         await page.GotoAsync("/audit?filter=ann+removed+my-rule");
         await page.GetByText("All user actions 1").WaitForAsync();
@@ -142,8 +148,10 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     [ToolFact("chromium")]
     public async Task A_review_names_the_exceptions_that_end_and_the_list_that_is_missing()
     {
-        _team.Decide(DecisionKind.Tuning, $"{new TuningEdit(TuningEdit.Except, ["ssh-bruteforce"], "a test", 3_600, "host.name == a")}");
-        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules/ssh-bruteforce");
+        const string Rule = "version: 1, title: T, severity: low, key: [source.ip], where: event.outcome == failure";
+        _team.Decide(DecisionKind.Rules, $"rules:\n  - {{id: one, {Rule}}}\n  - {{id: two, {Rule}}}\n");
+        _team.Decide(DecisionKind.Tuning, $"{new TuningEdit(TuningEdit.Except, ["one"], "a test", 3_600, "host.name == a")}");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules/one");
         var page = open.Page;
         await ClickAsync(page, "Remove", "This ends these exceptions");
         await open.CheckBothAsync("the removal of a rule");
@@ -169,7 +177,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "Review changes", "Applying overwrites their change");
         await ClickAsync(page, "Apply", "operator");
         await open.CheckBothAsync("review");
-        Assert.Equal(theirs, DeployedText);
+        Assert.Equal(theirs, await ReadDeployedAsync());
     }
 
     [ToolFact("chromium")]
