@@ -183,6 +183,17 @@ public sealed class FakeReplica(string id, int alarmsKept = AlarmStore.CapacityD
         return this;
     }
 
+    /// <summary>Revises the alarms that have grown, which a core does after some time.</summary>
+    public void Revise()
+    {
+        lock (_store)
+        {
+            _feed.BeginCut(_chain.Count * 1_000_000_000L);
+            Engine.Finish(this, eventsCanFollow: true);
+            _feed.EndCut();
+        }
+    }
+
     /// <summary>Orders the decision of an operator.</summary>
     public void Decide(PastDecision decision)
     {

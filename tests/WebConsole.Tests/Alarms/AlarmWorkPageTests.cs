@@ -93,7 +93,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         Assert.Equal(7, Math.Round((exception.Until - exception.Since).TotalDays));
 
         await ann.Page.GetByText("All exceptions").ClickAsync();
-        await ann.Page.GetByText("our own scanner").WaitForAsync();
+        await ann.Page.Locator(".grid").GetByText("our own scanner").WaitForAsync();
         await ann.CheckBothAsync("exceptions");
         await ann.Page.ConfirmAsync("End: exception 1", "End now");
         await ann.Page.GetByText("ended by ann").WaitForAsync();

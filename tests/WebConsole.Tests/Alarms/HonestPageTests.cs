@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;
@@ -7,7 +8,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>One test for each way in which a page could do, or say, something other than what its user sees.</summary>
 [Trait(Tier.Name, Tier.System)]
-public sealed class HonestPageTests() : AlarmPages((-Ahead, "198.51.100.7"))
+public sealed class HonestPageTests() : AlarmPages()
 {
     private const int Ahead = 1_800; // Seconds. Only events that are dated after the closing reopen an alarm.
 
@@ -41,6 +42,7 @@ public sealed class HonestPageTests() : AlarmPages((-Ahead, "198.51.100.7"))
     [ToolFact("chromium")]
     public async Task Typed_text_is_neither_cut_nor_dropped()
     {
+        AddAlarm(60, "198.51.100.7");
         await using var ada = await OpenAsync("ada", PersonRole.Administrator, "/incidents");
         var page = ada.Page;
         await page.Locator(".incidents .title").ClickAsync();
@@ -66,6 +68,8 @@ public sealed class HonestPageTests() : AlarmPages((-Ahead, "198.51.100.7"))
     [ToolFact("chromium")]
     public async Task Open_pages_follow_an_alarm_and_say_what_happened_to_it()
     {
+        foreach (var replica in Team.Replicas.Replicas) replica.Engine = new(RuleSet.Of(FakeReplica.Rule with { CloseSeconds = 600 }));
+        AddAlarm(-Ahead, "198.51.100.7");
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/incidents");
         var page = ann.Page;
         await page.Locator(".incidents .title").ClickAsync();
@@ -87,7 +91,7 @@ public sealed class HonestPageTests() : AlarmPages((-Ahead, "198.51.100.7"))
 
         Team.Replicas.Replicas[0].Takes = revision => Team.Order.Query(state => state.Triage.Takes(revision));
         AddAlarm(-Ahead - 10, "198.51.100.7");
-        Deliver(FakeReplica.Logins(DateTimeOffset.UtcNow.ToUnixTimeSeconds() + (2 * Ahead), 1)); // Time passes, so a revision is due.
+        foreach (var replica in Team.Replicas.Replicas) replica.Revise();
         await Expect(alarm.Locator(".event-rows li")).ToHaveCountAsync(4);
         await Expect(page.Locator(".timeline samp")).ToHaveCountAsync(3);
         await Expect(page.Locator(".timeline samp").Last).ToHaveTextAsync(new Regex(@"^\d\d:\d\d:\d\d "));

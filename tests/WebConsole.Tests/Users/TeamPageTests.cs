@@ -86,7 +86,7 @@ public sealed class TeamPageTests : IAsyncLifetime
             await alice.Page.GetByText(button, new() { Exact = true }).ClickAsync();
             await alice.Page.GetByText("Please sign in again").WaitForAsync();
             await SignInAsync(alice, "alice");
-            await Expect(alice.Page).ToHaveURLAsync(new Regex($@"{page}(\?|$)"));
+            await Expect(alice.Page).ToHaveURLAsync(new Regex($@":\d+{page}(\?|$)"));
             await alice.Page.WaitForLoadStateAsync();
         }
 
