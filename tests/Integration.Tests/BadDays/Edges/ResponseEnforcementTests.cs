@@ -71,13 +71,13 @@ public sealed class ResponseEnforcementTests(ITestOutputHelper output)
             return text;
         }
 
-        Task RestrictionsAsync(Predicate<CommandRecord> holds) => UntilAllAsync(CommandVerb.Restrict, holds);
+        Task RestrictionsAsync(Predicate<CommandRecord> holds) => UntilAllAsync(command => command.Action == CommandVerb.Restrict, holds);
 
-        Task BlocksAsync(Predicate<CommandRecord> holds) => UntilAllAsync(CommandVerb.Deny, holds);
+        Task BlocksAsync(Predicate<CommandRecord> holds) => UntilAllAsync(command => command.Target == web.Address, holds);
 
-        Task UntilAllAsync(CommandVerb verb, Predicate<CommandRecord> holds) => Wait.UntilAsync(
+        Task UntilAllAsync(Func<CommandRecord, bool> isChosen, Predicate<CommandRecord> holds) => Wait.UntilAsync(
             async () => (await domain.Client.GetCommandsAsync(null, default)).Commands.Values
-                .Where(command => command.Action == verb).ToList() is [_, ..] found && found.TrueForAll(holds),
+                .Where(isChosen).ToList() is [_, ..] found && found.TrueForAll(holds),
             edge.LastWords);
 
         async Task<string> DroppedAsync() =>
