@@ -39,7 +39,7 @@ public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
         return new(incident, state, file.Owner is null ? [] : [file.Owner]);
     }
 
-    /// <summary>Completes a case with the notes that only its alarms have: automatic ones, and those before an upgrade or a split.</summary>
+    /// <summary>Adds the notes that only the alarms of a case have: automatic ones, and those from before an upgrade or a split.</summary>
     public static IncidentCase Of(IncidentInfo info, CaseFile file, AlarmWork work)
     {
         var triaged = info.Incident.Alarms.Select(alarm => work.Triage.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>().ToList();
