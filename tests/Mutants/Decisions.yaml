@@ -185,3 +185,10 @@
       replace: 'after.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)'
   test: ChainedRuleTests.An_analyst_cannot_change_a_rule_that_leads_to_a_block_without_approval
   arguments: [first, false, true]
+
+- name: Feature level 4 orders a decision with notes
+  patches:
+    - file: src/Domain/Changes/SignedText.cs
+      find: '!Notes.IsEmpty && !domain.Has(Feature.DecisionNotes)'
+      replace: 'Notes.Count < 0'
+  test: PreciseSignatureTests.Notes_are_signed_and_need_their_feature_level

@@ -127,3 +127,17 @@
       find: 'context.ChecksAll'
       replace: 'context.IsStrict'
   test: TuningTests.Level_2_rejects_a_costly_expression_only_at_admission_and_a_deployed_one_stays
+
+- name: A fixed end can lie in the past or far ahead
+  patches:
+    - file: src/Replicated/Rules/TuningHandler.cs
+      find: '(span <= TimeSpan.Zero || span > AlarmAction.ExceptionMax)'
+      replace: 'span == TimeSpan.MaxValue'
+  test: TuningTests.A_fixed_end_does_not_depend_on_when_the_decision_is_applied
+
+- name: Feature level 4 takes a fixed end
+  patches:
+    - file: src/Replicated/Rules/TuningHandler.cs
+      find: 'edit is null || hasEndTimes ||'
+      replace: 'edit is null || hasEndTimes || text.Length > 0 ||'
+  test: TuningTests.A_fixed_end_does_not_depend_on_when_the_decision_is_applied

@@ -6,7 +6,7 @@ using Massif.Query.Intel;
 
 namespace Massif.Cli;
 
-/// <summary>The indicator lists. One that expires, wholly or in part, is a feed.</summary>
+/// <summary>The indicator lists. One that expires, wholly or in part, is a feed, and one that a token edits is a playbook's.</summary>
 internal sealed class ListConfig(ConfigSet set) : FolderKind<IndicatorSet, IntelList>(set, "lists/", ".txt", DecisionKind.Intel)
 {
     private readonly Dictionary<string, IndicatorSet> _downloads = [];
@@ -28,7 +28,7 @@ internal sealed class ListConfig(ConfigSet set) : FolderKind<IndicatorSet, Intel
 
     // No file can be empty, so an emptied list is left to the program that fills it.
     protected override async Task<bool> IsForeignAsync(IntelList item, CancellationToken cancel) =>
-        item.Expires is not null || item.Indicators == 0
+        item.Expires is not null || item.Indicators == 0 || item.UpdatedBy.Contains(TokenSigner.Prefix, StringComparison.Ordinal)
         || (await DownloadAsync(item, cancel)).Entries.Any(one => one.ExpiresAt is not null);
 
     protected override string? WhyInUse(string name) => Set.Rules.WhyInUse(name);

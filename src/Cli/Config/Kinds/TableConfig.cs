@@ -41,8 +41,7 @@ internal sealed class TableConfig(ConfigSet set) : FolderKind<LookupTable, Table
     {
         if (wanted.Revision == stored?.Revision) return null;
         if (_all!.CheckReplace(name, wanted.Content.Length, isFromRule: false) is { } error) Set.Errors.Add(Source!, 0, name, error);
-        var rows = Enumerable.Range(0, wanted.Count).Select(index => LineOf(wanted.RowAt(index)));
-        return Compare(stored is null ? [] : await LinesOfAsync(stored, cancel), [LineOf(wanted.Columns), .. rows]);
+        return Compare(stored is null ? [] : LinesOf(await TableOperations.DownloadAsync(Session, stored, cancel)), LinesOf(wanted));
     }
 
     protected override Task SetAsync(string name, LookupTable wanted, TableInfo? stored, CancellationToken cancel) =>
@@ -51,9 +50,13 @@ internal sealed class TableConfig(ConfigSet set) : FolderKind<LookupTable, Table
     protected override Task RemoveAsync(TableInfo item, CancellationToken cancel) => TableOperations.RemoveAsync(Session, item, cancel);
 
     protected override async Task<string> WriteAsync(TableInfo item, CancellationToken cancel) =>
-        string.Concat((await LinesOfAsync(item, cancel)).Select(line => $"{line}\n"));
+        string.Concat(LinesOf(await TableOperations.DownloadAsync(Session, item, cancel)).Select(line => $"{line}\n"));
 
-    private static string LineOf(IReadOnlyList<string> cells) => TableCommand.CsvOf(cells, isExact: true);
+    private static List<string> LinesOf(LookupTable table) =>
+    [
+        .. Enumerable.Range(0, table.Count).Select(table.RowAt).Prepend([.. table.Columns])
+            .Select(cells => TableCommand.CsvOf(cells, isExact: true)),
+    ];
 
     private LookupTable Import(string file, string name)
     {
@@ -63,18 +66,5 @@ internal sealed class TableConfig(ConfigSet set) : FolderKind<LookupTable, Table
         var import = new TableImport(name, content, header?.Cells[0] ?? "");
         if (import.Table.Columns.Length > 1) Set.Warnings.AddRange(import.Notes.Select(note => $"{file}: {note}"));
         return import.Table;
-    }
-
-    private async Task<List<string>> LinesOfAsync(TableInfo table, CancellationToken cancel)
-    {
-        List<string> lines = [LineOf(table.Columns)];
-        for (int? next = 0; next is { } from;)
-        {
-            var page = await TableOperations.ReadPageAsync(Session, table, from, cancel);
-            lines.AddRange(page.Rows.Select(LineOf));
-            next = page.Next;
-        }
-
-        return lines;
     }
 }
