@@ -34,6 +34,7 @@ public sealed partial class ApiSchemas
                 return new() { ["$ref"] = $"#/components/schemas/{type.Name}" };
             default:
                 var schema = info.GetJsonSchemaAsNode(new() { TreatNullObliviousAsNonNullable = true });
+                if (type == typeof(long) || type == typeof(ulong)) schema["format"] = "int64"; // Generators assume 32 bits.
                 return schema as JsonObject ?? new() { ["type"] = "object" };
         }
     }

@@ -14,6 +14,7 @@ internal static class JUnitReport
         var failed = cases.Where(one => one.Failure is not null).Select(one => (one.File, one.Line)).ToHashSet();
         cases.AddRange(errors.Where(error => !failed.Contains((error.File, error.Line)))
             .Select(error => new Case(error.File, error.File, error.Line, error.Explain())));
+        if (cases.Count == 0) cases.Add(new("files", "files", 0, null)); // Jenkins takes a report without results for a failure.
         var suites = cases.GroupBy(one => (one.File, one.Suite)).Select(suite => new XElement(
             "testsuite",
             new XAttribute("name", Output.Printable(suite.Key.Suite)),
@@ -29,7 +30,9 @@ internal static class JUnitReport
         new XAttribute("name", Output.Printable($"{one.File}:{one.Line}")),
         new XAttribute("file", Output.Printable(one.File)),
         new XAttribute("line", one.Line),
-        one.Failure is null ? null : new XElement("failure", new XAttribute("message", Output.Printable(one.Failure))));
+        one.Failure is { } cause
+            ? new XElement("failure", new XAttribute("message", Output.Printable(cause)), Output.Printable(cause))
+            : null);
 
     private sealed record Case(string Suite, string File, int Line, string? Failure);
 }

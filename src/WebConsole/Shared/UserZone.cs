@@ -73,7 +73,23 @@ internal sealed partial class UserZone
     }
 
     private static TimeZoneInfo? Find(string name) =>
-        ZoneName().IsMatch(name) && TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone : null;
+        !ZoneName().IsMatch(name) ? null
+        : TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone
+        : CurrentNameOf(name) is { } current ? Find(current)
+        : null;
+
+    // Chromium reports these former names, which newer distributions ship only in a separate package.
+    private static string? CurrentNameOf(string name) => name switch
+    {
+        "Asia/Calcutta" => "Asia/Kolkata",
+        "Asia/Katmandu" => "Asia/Kathmandu",
+        "Asia/Rangoon" => "Asia/Yangon",
+        "Asia/Saigon" => "Asia/Ho_Chi_Minh",
+        "Europe/Kiev" => "Europe/Kyiv",
+        "America/Buenos_Aires" => "America/Argentina/Buenos_Aires",
+        "America/Indianapolis" => "America/Indiana/Indianapolis",
+        _ => null,
+    };
 
     private string Format(DateTimeOffset time, string format) =>
         TimeZoneInfo.ConvertTime(time, _zone ?? TimeZoneInfo.Utc).ToString(format, CultureInfo.InvariantCulture);

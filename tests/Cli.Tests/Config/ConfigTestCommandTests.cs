@@ -72,13 +72,15 @@ public sealed class ConfigTestCommandTests : IDisposable
         Write("tuning.yaml", "exceptions:\n  - {rule: ssh-bruteforce, where: 'user.name:job', until: soon, reason: known}\n");
         Write("searches/x.yaml", "name: X\nsearch:\n  where: 'user.name:('\n");
         Write("fleet/web.yaml", "pipeline: []\n");
+        Write("tables/big.csv", "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n");
+        Directory.CreateDirectory(_repository["rules/shared"]);
         Write("output.yaml", "outputs: []\n");
         var (code, _, error) = await TestAsync();
         Assert.Equal(ExitCodes.Usage, code);
         string[] places =
         [
             "rules/a.yaml:4:", "rules/b.yaml.txt:", "lists/ours.txt:2:", "tables/staff.csv:3:", "users.yaml:2:", "tuning.yaml:2:",
-            "searches/x.yaml:3:", "fleet/web.yaml:", "Did you mean outputs.yaml?",
+            "searches/x.yaml:3:", "fleet/web.yaml:", "Did you mean outputs.yaml?", "tables/big.csv:1:", "rules/shared: is empty",
         ];
         Assert.All(places, place => Assert.Contains(place, error, StringComparison.Ordinal));
     }

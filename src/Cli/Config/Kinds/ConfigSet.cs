@@ -95,6 +95,8 @@ internal sealed class ConfigSet
             var source = Path.Combine(root, kind.Path.TrimEnd('/'));
             if (!Path.Exists(source)) continue;
             if (kind.Path.EndsWith('/') && !Directory.Exists(source)) set.Errors.Add(source, 0, "", "must be a folder");
+            foreach (var empty in Directory.Exists(source) ? ConfigFolder.FindEmpty(source, withSubfolders: kind != set.Fleet) : [])
+                set.Errors.Add(empty, 0, "", "is empty, like a submodule that is not checked out; if that is meant, add a file .gitkeep");
             kind.Read(kind.Source = source);
         }
 
@@ -105,11 +107,14 @@ internal sealed class ConfigSet
     public IEnumerable<string> FilesIn(string root) => Names.Select(name => Path.Combine(root, name))
         .SelectMany(path => File.Exists(path) ? [path] : ConfigFolder.All(path)).Order(StringComparer.Ordinal);
 
-    /// <summary>Returns the SHA-256 of what <c>sha256sum</c> prints for those files.</summary>
+    /// <summary>Returns the SHA-256 of what <c>sha256sum</c> prints for those files, in a checkout with line feeds.</summary>
     public string ComputeHash()
     {
-        var lines = FilesIn(_root).Select(file => $"{HashOf(File.ReadAllBytes(file))}  {Path.GetRelativePath(_root, file)}\n");
+        var lines = FilesIn(_root).Select(file => $"{HashOf(Read(file))}  {Path.GetRelativePath(_root, file)}\n");
         return HashOf(Encoding.UTF8.GetBytes(string.Concat(lines)));
+
+        static byte[] Read(string file) =>
+            Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(File.ReadAllBytes(file)).Replace("\r\n", "\n", StringComparison.Ordinal));
 
         static string HashOf(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
     }
