@@ -11,7 +11,7 @@ namespace Massif.Cli;
 internal sealed class ConfigPlan
 {
     // Fewer removals are an ordinary edit, however small the configuration is.
-    private const int MinSuspectRemovals = 3;
+    private const int MinSuspectRemovals = 3, MinSuspectRemovalsOfKind = 10;
 
     private readonly ConfigSet _set;
 
@@ -52,10 +52,21 @@ internal sealed class ConfigPlan
     /// <summary>Fails if most of what the team has would go, as with the wrong directory or an incomplete checkout.</summary>
     public void RefuseMassRemoval(string option)
     {
-        var (removed, all) = (Changes.Sum(change => change.Removes), _set.Kinds.Where(kind => kind.IsManaged).Sum(kind => kind.Count));
-        if (removed < MinSuspectRemovals || 2 * removed <= all) return;
-        throw Failure.NotDone(Invariant($"Nothing was changed: this would remove {removed:N0} of the domain's {all:N0} own items. ")
-            + $"If the directory is the right one, add {option}.");
+        var kinds = _set.Kinds.Where(kind => kind.IsManaged && kind != _set.Tuning).ToList(); // Less tuning hides nothing.
+        Refuse("own items", Changes, kinds, MinSuspectRemovals);
+        foreach (var same in kinds.GroupBy(kind => kind == _set.Parsers ? _set.Fleet.Path : kind.Path))
+        {
+            var changes = Changes.Where(change => change.File.StartsWith(same.Key, StringComparison.Ordinal));
+            Refuse($"items in {same.Key}", changes, same, MinSuspectRemovalsOfKind);
+        }
+
+        void Refuse(string what, IEnumerable<ConfigChange> changes, IEnumerable<ConfigKind> among, int least)
+        {
+            var (removed, all) = (changes.Sum(change => change.Removes), among.Sum(kind => kind.Count));
+            if (removed < least || 2 * removed <= all) return;
+            throw Failure.NotDone(Invariant($"Nothing was changed: this would remove {removed:N0} of the domain's {all:N0} {what}. ")
+                + $"If the directory is the right one, add {option}.");
+        }
     }
 
     /// <summary>Fails unless the key has the role for every change. The cores check each one again.</summary>

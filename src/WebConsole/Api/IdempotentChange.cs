@@ -18,6 +18,10 @@ internal sealed class IdempotentChange(ApiCall call, PlannedChange change, strin
 
     public const int KeyLengthMax = 255;
 
+    private const int MaxReads = 20;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
     private readonly string _request = HashOf(request);
 
     public async Task<ActionResult> RunAsync(VotingClient cores)
@@ -46,8 +50,14 @@ internal sealed class IdempotentChange(ApiCall call, PlannedChange change, strin
             throw;
         }
 
-        return await FindAppliedAsync(cores, key)
-            ?? throw QueryException.Unavailable($"The change is applied, but too few cores show it yet. Retry only with an {Header}.");
+        // The read can reach other cores than those that gave the receipt.
+        for (var read = 0; read < MaxReads; read++)
+        {
+            if (await FindAppliedAsync(cores, key) is { } applied) return applied;
+            await Task.Delay(RetryDelay, call.Cancel);
+        }
+
+        throw QueryException.Unavailable($"The change is applied, but too few cores show it yet. Retry only with an {Header}.");
     }
 
     private static string HashOf(string text) => TokenApi.HashOf(text)[..TokenRequestRecord.HashLength];

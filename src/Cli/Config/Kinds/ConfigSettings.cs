@@ -21,8 +21,12 @@ internal sealed class ConfigSettings
     /// <summary>Gets or sets whether the domain has built-in rules at all.</summary>
     public bool HasBuiltInRules { get; set; } = true;
 
+    /// <summary>Gets whether the file exists. Without it, removed built-in rules stay removed.</summary>
+    public bool IsRead { get; private set; }
+
     public void Read(string file, ConfigErrors errors)
     {
+        IsRead = true;
         if (YamlDocument.Load(file, errors) is not { } root) return;
         foreach (var item in root.List(UnmanagedKey, 0, MaxItems))
         {

@@ -174,7 +174,7 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
         if (!IsManaged) return edits;
         foreach (var (id, own) in _own.Where(one => Share.Present.GetValueOrDefault(one.Key) != one.Value.Body))
             edits[id] = own.Commented.Value[id];
-        foreach (var id in Share.Present.Keys.Union(Share.Removed).Except(_own.Keys))
+        foreach (var id in Share.Present.Keys.Union(Set.Settings.IsRead ? Share.Removed : []).Except(_own.Keys))
         {
             var isUnwanted = !Set.Settings.HasBuiltInRules || Set.Settings.RemovedRules.ContainsKey(id);
             if (!Share.Present.ContainsKey(id))
@@ -195,7 +195,9 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
         if (Edits.Count == 0) return Share.File;
         var added = string.Concat(Edits.Values.OfType<string>().Select(rule => $"\n{rule}\n"));
         var next = RuleFileEdit.Replace(Share.File, Edits.ContainsKey, added, Set.Errors) ?? Share.File;
-        return Share.HasBuiltIn || !Set.Settings.HasBuiltInRules ? next : ShippedRules.WithOffered(next, ShippedRules.Text);
+        return Share.HasBuiltIn || Set.Settings is not { IsRead: true, HasBuiltInRules: true }
+            ? next
+            : ShippedRules.WithOffered(next, ShippedRules.Text);
     }
 
     private IEnumerable<ConfigChange> Plan()
