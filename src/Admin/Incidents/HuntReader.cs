@@ -14,6 +14,9 @@ internal sealed class HuntReader(CaseReader reader, CaseAttachment search, UserQ
     private const int MaxCellLength = 500;
     private const int MaxWhereBytes = 5_000; // Of a request line, which has at most 8 KiB.
 
+    private static readonly string NewestEvents =
+        FormattableString.Invariant($"| sort -event.created | head {CaseResult.MaxEvents} | table event.id, event.created");
+
     private StagePlan Plan => query.Plan!;
 
     /// <summary>Returns the result, and when each of its events arrived.</summary>
@@ -55,7 +58,16 @@ internal sealed class HuntReader(CaseReader reader, CaseAttachment search, UserQ
             where = request.Where is null ? string.Join(" or ", tests) : $"({request.Where}) and ({string.Join(" or ", tests)})";
         }
 
-        var answer = await reader.AskAsync(request with { Where = where, NewestFirst = true, Limit = CaseResult.MaxEvents }, cancel);
+        // Stages before the grouping can leave events out, as the filter does.
+        var leading = Plan.Stages.TakeWhile(stage => stage.Name is "where" or "eval" or "rex" or "lookup").ToList();
+        request = request with { Where = where, Limit = CaseResult.MaxEvents };
+        if (leading.Exists(stage => stage.Name == "where"))
+        {
+            var stages = string.Concat(leading.Select(stage => $"| {stage.Name} {stage.Text} ")) + NewestEvents;
+            return [.. (await reader.AskAsync(request with { Kind = SearchKind.Table, Stages = stages }, cancel)).Read()!.Rows!];
+        }
+
+        var answer = await reader.AskAsync(request with { NewestFirst = true }, cancel);
         return [.. answer.Json!.Value.GetProperty("events").EnumerateArray()];
     }
 

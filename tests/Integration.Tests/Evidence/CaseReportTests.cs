@@ -69,6 +69,10 @@ public sealed class CaseReportTests
         var opened = (await JsonAsync("incident", "create", "--title", "A hunt", "--search", Hunt)).GetProperty("id").GetString()!;
         await Wait.UntilAsync(async () => (await it.TryAsync("incident", "show", opened)).Code == 0, () => "the case");
         Assert.Matches(@"\(rows: 1; events: 1\)\n +\| source.ip=198.51.100.2 ", await RunAsync(0, "incident", "show", opened));
+        const string Narrowed = "user.name:u1 or user.name:u2 | where user.name == \"u2\" | stats count()";
+        opened = (await JsonAsync("incident", "create", "--title", "Another", "--search", Narrowed)).GetProperty("id").GetString()!;
+        await Wait.UntilAsync(async () => (await it.TryAsync("incident", "show", opened)).Code == 0, () => "the second case");
+        Assert.Matches(@"\(rows: 1; events: 1\)", await RunAsync(0, "incident", "show", opened));
 
         async Task<JsonElement> JsonAsync(params string[] words) =>
             JsonElement.Parse((await RunAsync(0, [.. words, "--json"])).Split('\n')[0]);

@@ -51,6 +51,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         if (scope.Context.IsExact && read.Tree is { } tree && tree.Descendants().OfType<TestNode>().Any(Inequalities.NeedsValue))
             read = UserSearch.Read(Inequalities.RequireValues(tree).ToString(), rules);
         if (EventFilter.Of(read, rules.Dialect) is not { } filter) return null;
+        if (!scope.Context.IsExact && filter.Tables.Any()) return null; // Release 0.4.0 has no such filter.
         var readsEvent = filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name));
         var comparesFullText = filter.Fields.Any(SearchTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal);
         return readsEvent && !comparesFullText ? filter : null;
