@@ -16,6 +16,6 @@ public sealed class OutputStateTests
     public void Teams_and_PagerDuty_accept_incidents(string kind, string setting)
     {
         var text = OutputEdit.Add(OutputList.Empty, [("name", "soc"), ("gateway", "gateway1"), ("send", "incidents")], kind, [setting]);
-        Assert.NotNull(OutputEdit.Check("outputs", text, new()));
+        Assert.NotNull(OutputConfig.Validate("outputs", text, new()));
     }
 }

@@ -11,7 +11,7 @@ public sealed class SortedOutputTests
     public void The_wait_has_a_default(string? wait, int milliseconds)
     {
         var text = wait is null ? Add(("order", "time")) : Add(("order", "time"), ("wait", wait));
-        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), OutputEdit.Check("outputs", text, new())!.Outputs[0].OrderWait);
+        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), OutputConfig.Validate("outputs", text, new())!.Outputs[0].OrderWait);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class SortedOutputTests
     private static string ErrorOf(params (string, string)[] settings)
     {
         var errors = new ConfigErrors();
-        Assert.Null(OutputEdit.Check("outputs", Add(settings), errors));
+        Assert.Null(OutputConfig.Validate("outputs", Add(settings), errors));
         return OutputEdit.InOptions(Assert.Single(errors.Items)).ReplaceLineEndings(" ");
     }
 }

@@ -94,7 +94,7 @@ internal sealed class ConsoleRun
                     FloorError = _session.FloorError,
                     Audit = _audit,
                     Home = _session.Home,
-                    CheckOutputs = (text, found) => OutputEdit.Check("outputs", text, found),
+                    CheckOutputs = (text, found) => OutputConfig.Validate("outputs", text, found),
                     Assets = _session.Tenant == DomainTenant.DefaultName ? Path.Combine(_session.Home, AssetFile.Name) : null,
                     OwnRules = KnownRules.OrOwn(_session.Directory, null),
                     Log = line => Error.WriteLine(Output.Printable(line)),

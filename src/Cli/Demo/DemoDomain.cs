@@ -80,7 +80,7 @@ internal sealed class DemoDomain
             Domain = Domain,
             Home = Directory,
             OwnRules = Rules,
-            CheckOutputs = (text, errors) => OutputEdit.Check("outputs", text, errors),
+            CheckOutputs = (text, errors) => OutputConfig.Validate("outputs", text, errors),
             Log = log,
         };
 

@@ -242,7 +242,7 @@ internal static class OutputCommand
         static string Checked(string text)
         {
             var errors = new ConfigErrors();
-            if (OutputEdit.Check("outputs", text, errors) is not null) return text;
+            if (OutputConfig.Validate("outputs", text, errors) is not null) return text;
             throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
         }
     }

@@ -2,8 +2,6 @@ using System.Globalization;
 using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Outputs;
-using Massif.Replicated.Feeds;
 
 namespace Massif.Cli;
 
@@ -28,17 +26,6 @@ internal static class OutputEdit
     /// <summary>Returns the text without an output.</summary>
     public static string Remove(OutputList present, OutputDefinition gone) =>
         Of(present, present.Outputs.Where(output => output.Name != gone.Name).Select(output => YamlText.Of(output.Map, 4)));
-
-    /// <summary>Reads a text and checks all of it, also conditions and destinations. Null if it has mistakes.</summary>
-    public static OutputList? Check(string file, string text, ConfigErrors errors)
-    {
-        var outputs = OutputList.Parse(file, text, errors);
-        if (outputs is null) return null;
-        OutputSettings.Check(outputs);
-        foreach (var output in outputs.Outputs)
-            if (OutputCondition.ErrorIn(output) is { } error) output.Map.Error("where", error);
-        return errors.None ? outputs : null;
-    }
 
     /// <summary>
     /// Returns a mistake in the text that <see cref="Add"/> made, as the user sees it: with the option, because the text has no file.

@@ -15,7 +15,7 @@ internal static class OutputTrial
     {
         var errors = new ConfigErrors();
         var text = OutputEdit.Add(OutputList.Empty, [("name", "test"), ("gateway", "test"), ("send", content)], to[0], to.Skip(1));
-        var list = OutputEdit.Check("outputs", text, errors) ?? throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
+        var list = OutputConfig.Validate("outputs", text, errors) ?? throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
         return await RunAsync(parse, list.Outputs[0].In(DomainTenant.Default), cancel);
     }
 

@@ -29,7 +29,7 @@ internal static class ConfigProbe
         if (Path.GetFileName(path) == "outputs.yaml")
         {
             var errors = new ConfigErrors();
-            OutputEdit.Check(path, text, errors);
+            OutputConfig.Validate(path, text, errors);
             return string.Join('\n', errors.Items);
         }
 

@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Outputs;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Cli;
 
@@ -25,16 +26,27 @@ internal sealed class OutputConfig(ConfigSet set) : FileKind(set, "outputs.yaml"
             ? OutputContent.Incidents
             : OutputContent.Events);
 
+    /// <summary>Reads a text and checks all of it, also conditions and destinations. Null if it has mistakes.</summary>
+    public static OutputList? Validate(string file, string text, ConfigErrors errors)
+    {
+        var outputs = OutputList.Parse(file, text, errors);
+        if (outputs is null) return null;
+        OutputSettings.Check(outputs);
+        foreach (var output in outputs.Outputs)
+            if (OutputCondition.ErrorIn(output) is { } error) output.Map.Error("where", error);
+        return errors.None ? outputs : null;
+    }
+
     /// <summary>Checks a file, and adds <c>send</c> to outputs that can only send incidents: the cores assume events.</summary>
     public static OutputList? Parse(string file, string text, ConfigErrors errors)
     {
         if (OutputList.Parse(file, text, errors) is not { } list) return null;
-        if (!list.Outputs.Any(LacksSend)) return OutputEdit.Check(file, text, errors);
+        if (!list.Outputs.Any(LacksSend)) return Validate(file, text, errors);
 
         var send = new Dictionary<string, string?> { ["send"] = "incidents" };
         var outputs = list.Outputs.Select(output => YamlText.Of(output.Map, 4, LacksSend(output) ? send : null));
         var (replaces, found) = (list.Replaces is { } hash ? $"replaces: {YamlText.Quoted(hash)}\n" : "", new ConfigErrors());
-        var completed = OutputEdit.Check(file, replaces + ListOf("outputs", outputs), found);
+        var completed = Validate(file, replaces + ListOf("outputs", outputs), found);
         errors.AddRange(found.Items.Select(error => error with { Line = LineOf(error.Key) })); // That text has other lines.
         return completed;
 
