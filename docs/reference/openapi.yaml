@@ -3874,9 +3874,11 @@ components:
           description: The user.
         added:
           type: integer
+          format: int64
           description: The version that added the user; 0 if that was before feature level 5.
         promoted:
           type: integer
+          format: int64
           description: The version that last made the user an administrator; 0 if none has since that level.
     Accusation:
       type: object
@@ -3926,6 +3928,7 @@ components:
           description: Id of the alarm.
         change:
           type: integer
+          format: int64
           description: Number of its last change, counted across all alarms. Of two versions, the one with the greater number
             is later.
         state:
@@ -3964,6 +3967,7 @@ components:
       properties:
         change:
           type: integer
+          format: int64
           description: Number of the last change.
         cases:
           type: array
@@ -4011,6 +4015,7 @@ components:
       properties:
         number:
           type: integer
+          format: int64
           description: Its number, from 1; never used again.
         rule:
           type: string
@@ -4175,6 +4180,7 @@ components:
           description: When the alarm closes unless another event arrives.
         count:
           type: integer
+          format: int64
           description: 'The cumulative value that the rule measures: a number of events or distinct values, or a sum.'
         events:
           type: array
@@ -4213,6 +4219,7 @@ components:
           description: The other names and addresses that its entities had.
         late_seconds:
           type: integer
+          format: int64
           description: How long after `last` the rules got that event. Absent below two minutes.
         withdrawn:
           type: string
@@ -4235,12 +4242,15 @@ components:
       properties:
         next:
           type: integer
+          format: int64
           description: Pass it as `after` for the next page.
         oldest:
           type: integer
+          format: int64
           description: Ordinal of the oldest retained alarm.
         dropped:
           type: integer
+          format: int64
           description: Number of alarms no longer retained.
         alarms:
           type: array
@@ -4251,6 +4261,7 @@ components:
           type: array
           items:
             type: integer
+            format: int64
           description: Ordinals of the alarms dropped since the given `dropped` value, in the order they were dropped. Absent
             if not requested, if the page contains alarms, or if this core no longer knows them.
     ApiError:
@@ -4282,11 +4293,13 @@ components:
       properties:
         events:
           type: integer
+          format: int64
           description: Number of events in the blocks that overlap the range.
         positions:
           type: array
           items:
             type: integer
+            format: int64
           description: Descending positions that bound about equal shares of them. Empty if there are none.
         all_results:
           type: boolean
@@ -4298,12 +4311,15 @@ components:
       properties:
         first:
           type: integer
+          format: int64
           description: The first position.
         last:
           type: integer
+          format: int64
           description: The last position.
         events:
           type: integer
+          format: int64
           description: The number of events. Absent if unknown.
         time:
           type: string
@@ -4316,9 +4332,11 @@ components:
       properties:
         events:
           type: integer
+          format: int64
           description: Their number; 0 for objects that are in no catalog.
         objects:
           type: integer
+          format: int64
           description: The number of cold objects among them.
         since:
           type: string
@@ -4369,15 +4387,19 @@ components:
       properties:
         lag_events:
           type: integer
+          format: int64
           description: The number of events that are not searchable yet. Absent if unknown.
         lag_seconds:
           type: integer
+          format: int64
           description: The age of the oldest feed entry that is not archived, in seconds. Absent if unknown.
         lag_bytes:
           type: integer
+          format: int64
           description: The number of journal bytes that the archive still needs.
         lag_limit_bytes:
           type: integer
+          format: int64
           description: The lag in bytes at which this core accepts no more bulk events, at feature level 2 or higher.
         gaps:
           type: array
@@ -4415,28 +4437,35 @@ components:
       properties:
         first:
           type: integer
+          format: int64
           description: First position from which the archive is complete.
         last:
           type: integer
+          format: int64
           description: Last position. Less than `first` if the archive is empty.
         events:
           type: integer
+          format: int64
           description: Number of events.
         bytes:
           type: integer
+          format: int64
           description: Size on disk.
         channels:
           type: object
           additionalProperties:
             type: integer
+            format: int64
           description: The first position for each channel where it differs from `first`.
         single_core_until:
           type: integer
+          format: int64
           description: The position up to which only one core vouches for the events. Absent if there is none.
         evicted:
           type: object
           additionalProperties:
             type: integer
+            format: int64
           description: The last position that a size limit deleted, by channel. The empty name stands for all other channels.
         cuts:
           $ref: '#/components/schemas/ArchiveCuts'
@@ -4469,18 +4498,22 @@ components:
           description: The same for each channel that has events in its own files. Absent before 0.4.0.
         span_seconds:
           type: integer
+          format: int64
           description: The seconds from then to the newest block.
         days:
           type: integer
           description: The configured retention of those channels.
         bytes:
           type: integer
+          format: int64
           description: Its size, including the files on members.
         limit_bytes:
           type: integer
+          format: int64
           description: Its size limit; 0 if it has none.
         evicted_events:
           type: integer
+          format: int64
           description: The number of events that a size limit has deleted within their retention, since the archive was opened.
         last_eviction:
           type: string
@@ -4494,6 +4527,7 @@ components:
           description: The agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.
         held_bytes:
           type: integer
+          format: int64
           description: The size of the files that only legal holds or open cases keep from expiry or eviction. Absent if none,
             and in a tenant.
         forecasts:
@@ -4508,6 +4542,7 @@ components:
       properties:
         revision:
           type: integer
+          format: int64
           description: The number of their last change in the history; 0 if there is none.
         text:
           type: string
@@ -4536,6 +4571,7 @@ components:
       properties:
         revision:
           type: integer
+          format: int64
           description: The number of attestations so far.
         nodes:
           type: array
@@ -4562,6 +4598,7 @@ components:
           description: The version of Massif.
         serial:
           type: integer
+          format: int64
           description: The release's serial number.
         release:
           type: string
@@ -4612,12 +4649,15 @@ components:
           description: Its key.
         first:
           type: integer
+          format: int64
           description: The time of its first event, in nanoseconds since 1970 UTC.
         last:
           type: integer
+          format: int64
           description: The time of its last event.
         count:
           type: integer
+          format: int64
           description: What the rule measured.
     CaseAttachment:
       type: object
@@ -4643,9 +4683,11 @@ components:
           description: How many events it found when it was attached.
         first:
           type: integer
+          format: int64
           description: When its earliest event arrived, in nanoseconds since 1970 UTC. Absent before feature level 5.
         last:
           type: integer
+          format: int64
           description: When its latest event arrived. While the case is open, the archives keep that period.
         by_event_time:
           type: boolean
@@ -4680,6 +4722,7 @@ components:
           description: How many alarms were triaged.
         ledger:
           type: integer
+          format: int64
           description: The index of the decision in the ledger.
         attachments:
           type: array
@@ -4712,6 +4755,7 @@ components:
           description: Whether all its alarms are closed.
         omitted:
           type: integer
+          format: int64
           description: How many actions have no entry because of a size limit.
     CaseResult:
       type: object
@@ -4745,9 +4789,11 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Rises with every change of a case.
         dropped:
           type: integer
+          format: int64
           description: How many cases were evicted from the full store.
         cases:
           type: array
@@ -4761,6 +4807,7 @@ components:
       properties:
         seq:
           type: integer
+          format: int64
           description: Sequence number of the batch.
         digest:
           type: string
@@ -4801,9 +4848,11 @@ components:
           description: Their effective retention.
         bytes:
           type: integer
+          format: int64
           description: Their size on the core and its members.
         cold_bytes:
           type: integer
+          format: int64
           description: The size of their cold objects.
     ColdConfirmResponse:
       type: object
@@ -4893,15 +4942,19 @@ components:
       properties:
         objects:
           type: integer
+          format: int64
           description: The number of its objects.
         bytes:
           type: integer
+          format: int64
           description: Their size.
         events:
           type: integer
+          format: int64
           description: The number of their events.
         pending_bytes:
           type: integer
+          format: int64
           description: The size of the blocks that are not in the store yet.
         damaged:
           type: integer
@@ -4911,6 +4964,7 @@ components:
           description: What does not work. Absent if nothing is known.
         undeletable:
           type: integer
+          format: int64
           description: The number of expired objects that the store did not delete in the last sweep.
     ColdScanResponse:
       type: object
@@ -4924,6 +4978,7 @@ components:
           description: The next objects of this domain that have events, or may have.
         names:
           type: integer
+          format: int64
           description: The number of all names that the scan has seen in the store.
         is_complete:
           type: boolean
@@ -5014,6 +5069,7 @@ components:
           description: 'Its id: 16 hex digits.'
         change:
           type: integer
+          format: int64
           description: Number of its last change, counted across all commands.
         action:
           enum: [deny, allow, undo, approve, set, query, policy, detail, collect, restrict, suspend]
@@ -5045,6 +5101,7 @@ components:
           description: Whether it applies to all edges, including those added later.
         seconds:
           type: integer
+          format: int64
           description: How long it stays in effect after approval, in seconds.
         value:
           type: string
@@ -5097,6 +5154,7 @@ components:
       properties:
         change:
           type: integer
+          format: int64
           description: Number of the last change.
         policy:
           type: string
@@ -5191,9 +5249,11 @@ components:
           description: The core's ID.
         grant:
           type: integer
+          format: int64
           description: The number of the renewal grant that opened it.
         deadline:
           type: integer
+          format: int64
           description: When the coin times out, in nanoseconds since 1970 UTC.
         odds:
           type: array
@@ -5213,9 +5273,11 @@ components:
           description: Its ID.
         hidden:
           type: integer
+          format: int64
           description: It returns no event that the redactions up to this entry erase; 0 for none.
         deleted:
           type: integer
+          format: int64
           description: It has deleted the bytes of the events up to this entry; 0 for none.
         waiting:
           type: string
@@ -5288,6 +5350,7 @@ components:
           description: Its last finished renewal.
         renewals:
           type: integer
+          format: int64
           description: The number of its finished renewals.
         attempts:
           type: integer
@@ -5328,6 +5391,7 @@ components:
       properties:
         round:
           type: integer
+          format: int64
           description: The ID of the round that produced the current sharing.
         wrap:
           type: string
@@ -5379,6 +5443,7 @@ components:
           description: Whose quota it counts against.
         expires:
           type: integer
+          format: int64
           description: When it is dropped, in nanoseconds since 1970 UTC.
         answers:
           type: array
@@ -5412,6 +5477,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Increases with every change; 0 if no key was ever needed.
         reads:
           type: array
@@ -5518,6 +5584,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Increases with each change.
         switches:
           type: array
@@ -5531,9 +5598,11 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Increases with every change.
         revision:
           type: integer
+          format: int64
           description: The number of the pool's decision in the history; 0 if there is none.
         pool:
           $ref: '#/components/schemas/ImagePool'
@@ -5555,6 +5624,7 @@ components:
           description: The draws of renewals that have not completed.
         last_grant:
           type: integer
+          format: int64
           description: The number of the latest renewal grant that this state takes into account.
     DomainArchive:
       type: object
@@ -5688,6 +5758,7 @@ components:
       properties:
         entry:
           type: integer
+          format: int64
           description: The index of the decision in the ledger.
         time:
           type: string
@@ -5716,6 +5787,7 @@ components:
           description: The number of batches that were redacted without a seal. Their other events cannot be proved.
         redacted:
           type: integer
+          format: int64
           description: The index of the last `redact` entry in the ledger that it depends on; 0 for none.
     ErasuresResponse:
       type: object
@@ -5734,9 +5806,11 @@ components:
           description: What each current core has last reported.
         done:
           type: integer
+          format: int64
           description: The redactions up to this entry of the ledger have been carried out by all cores; 0 for none.
         version:
           type: integer
+          format: int64
           description: Rises with every change.
     EventRecord:
       type: object
@@ -5759,12 +5833,15 @@ components:
           type: string
         massif.time.error_us:
           type: integer
+          format: int64
         massif.time.offset_minutes:
           type: integer
+          format: int64
         massif.time.raw:
           type: string
         massif.time.late_ms:
           type: integer
+          format: int64
         event.category:
           type: string
         event.action:
@@ -5779,14 +5856,18 @@ components:
           type: string
         massif.parser.version:
           type: integer
+          format: int64
         massif.parser.confidence_percent:
           type: integer
+          format: int64
         log.syslog.severity.code:
           type: integer
+          format: int64
         log.level:
           type: string
         log.syslog.facility.code:
           type: integer
+          format: int64
         host.name:
           type: string
         process.name:
@@ -5803,6 +5884,7 @@ components:
           type: string
         source.port:
           type: integer
+          format: int64
         source.domain:
           type: string
         source.user.name:
@@ -5813,6 +5895,7 @@ components:
           type: string
         destination.port:
           type: integer
+          format: int64
         destination.domain:
           type: string
         destination.user.name:
@@ -5827,12 +5910,14 @@ components:
           type: string
         log.source.port:
           type: integer
+          format: int64
         log.source.tls.subject:
           type: string
         labels.method:
           type: string
         labels.invalid_user:
           type: integer
+          format: int64
         event.reason:
           type: string
         event.code:
@@ -5847,6 +5932,7 @@ components:
           type: string
         http.response.status_code:
           type: integer
+          format: int64
         http.request.referrer:
           type: string
         user_agent.original:
@@ -5859,6 +5945,7 @@ components:
           type: string
         process.pid:
           type: integer
+          format: int64
         process.executable:
           type: string
         process.command_line:
@@ -5881,6 +5968,7 @@ components:
           type: string
         network.bytes:
           type: integer
+          format: int64
         observer.ingress.interface.name:
           type: string
         observer.egress.interface.name:
@@ -5901,6 +5989,7 @@ components:
           type: string
         massif.count:
           type: integer
+          format: int64
         event.start:
           type: string
           format: date-time
@@ -5925,6 +6014,7 @@ components:
           description: The number.
         bytes:
           type: integer
+          format: int64
           description: The size.
     EvidenceLimits:
       type: object
@@ -5950,6 +6040,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Rises with every change of the store.
         records:
           type: array
@@ -5958,6 +6049,7 @@ components:
           description: The records, newest first.
         next:
           type: integer
+          format: int64
           description: The value of `before` for the next page; absent on the last.
     EvidenceRecord:
       type: object
@@ -5969,6 +6061,7 @@ components:
           description: 32 hex digits.
         number:
           type: integer
+          format: int64
           description: Its position among all records, from 1.
         label:
           type: string
@@ -5997,15 +6090,18 @@ components:
           description: The cores that hold a piece.
         bytes:
           type: integer
+          format: int64
           description: Its size; an estimate until it is sealed.
         version:
           type: integer
+          format: int64
           description: Rises with every change of the record.
         header:
           $ref: '#/components/schemas/RecordHeader'
           description: What the cores have agreed on; absent until it is sealed.
         ledger_index:
           type: integer
+          format: int64
           description: The ledger entry whose body is the manifest; absent until it is sealed.
         unlisted_events:
           type: integer
@@ -6038,6 +6134,7 @@ components:
           description: The other digest.
         number:
           type: integer
+          format: int64
           description: Number of the entry since the process started, from 1.
     EvidenceRisk:
       type: object
@@ -6046,6 +6143,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Rises with every change of the store.
         records:
           type: integer
@@ -6057,6 +6155,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: Rises with every change of the store.
         limits:
           $ref: '#/components/schemas/EvidenceLimits'
@@ -6111,6 +6210,7 @@ components:
           description: The cursor at its end.
         events:
           type: integer
+          format: int64
           description: Number of events in it, even if the request was for alarms. Absent if unknown.
     FeedHead:
       type: object
@@ -6119,6 +6219,7 @@ components:
       properties:
         position:
           type: integer
+          format: int64
           description: The position of its last entry; 0 if there is none.
     FeedItem:
       type: object
@@ -6159,6 +6260,7 @@ components:
           description: Whether the core has more entries after the page.
         events_before:
           type: integer
+          format: int64
           description: Number of events before `next` since the domain was created. Absent if the core no longer knows it,
             and for a tenant.
     FieldSummary:
@@ -6171,6 +6273,7 @@ components:
           description: Its name, without quotes.
         count:
           type: integer
+          format: int64
           description: Number of events that have it.
         types:
           type: array
@@ -6184,6 +6287,7 @@ components:
           description: Its most frequent values, at most 20, by their first 128 bytes. Times have none.
         distinct:
           type: integer
+          format: int64
           description: Number of distinct values, if there are at most 500.
         sampled:
           type: boolean
@@ -6225,6 +6329,7 @@ components:
           description: '`edge/ID` or `group/NAME`.'
         revision:
           type: integer
+          format: int64
           description: Its number within the target, from 1.
         text:
           type: string
@@ -6249,6 +6354,7 @@ components:
           description: 1 or 2 in a paired edge; otherwise 0.
         age_seconds:
           type: integer
+          format: int64
           description: How long ago this core received it.
         inventory:
           type: string
@@ -6290,6 +6396,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
         configurations:
           type: array
@@ -6309,6 +6416,7 @@ components:
           description: The value.
         count:
           type: integer
+          format: int64
           description: How often it occurs. Absent if it comes from a sample.
     GapReport:
       type: object
@@ -6323,12 +6431,15 @@ components:
           description: 0 for bulk and 1 for urgent.
         incarnation:
           type: integer
+          format: int64
           description: Incarnation of the edge's spool.
         from:
           type: integer
+          format: int64
           description: First sequence number.
         to:
           type: integer
+          format: int64
           description: Last sequence number.
     GroupMember:
       type: object
@@ -6383,6 +6494,7 @@ components:
           description: The memberships, in the order in which they expire.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
     HistoryLoss:
       type: object
@@ -6394,9 +6506,11 @@ components:
           description: A channel with its own files, empty for the other channels, `*` for all, or `#seals`.
         first:
           type: integer
+          format: int64
           description: The first feed position; for seals, the first index in the ledger.
         last:
           type: integer
+          format: int64
           description: The last one. Both are 0 for a period that has no positions.
         since:
           type: string
@@ -6408,6 +6522,7 @@ components:
           description: The end of its period, inclusive.
         events:
           type: integer
+          format: int64
           description: The number of its events. Absent if unknown.
         tenant:
           type: string
@@ -6455,6 +6570,7 @@ components:
           description: The holds, in the order in which they were added.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
     ImageOdds:
       type: object
@@ -6466,6 +6582,7 @@ components:
           description: The image's name.
         weight:
           type: integer
+          format: int64
           description: Its chance, relative to the sum of all weights.
     ImagePool:
       type: object
@@ -6494,18 +6611,22 @@ components:
       properties:
         bytes:
           type: integer
+          format: int64
           description: Its size, which is not a part of the archive's.
         events:
           type: integer
+          format: int64
           description: The number of indexed events.
         unindexed_events:
           type: integer
+          format: int64
           description: The number of compacted events that are not indexed yet, so that searches scan them.
         error:
           type: string
           description: The last failure of the past 20 minutes. Absent if there was none.
         omitted_events:
           type: integer
+          format: int64
           description: The number of further events that searches scan, because index_history is off. Absent if none.
     IntelList:
       type: object
@@ -6563,6 +6684,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The version of the lists.
         matches:
           type: array
@@ -6587,6 +6709,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of their last change in the history; 0 if there is none.
         lists:
           type: array
@@ -6604,6 +6727,7 @@ components:
           description: Start of the interval.
         count:
           type: integer
+          format: int64
           description: Number of events.
         values:
           type: array
@@ -6630,6 +6754,7 @@ components:
           type: array
           items:
             type: integer
+            format: int64
           description: Their indexes, newest first.
     LedgerLimits:
       type: object
@@ -6674,6 +6799,7 @@ components:
       properties:
         index:
           type: integer
+          format: int64
           description: Its index.
         kind:
           type: string
@@ -6705,6 +6831,7 @@ components:
           description: The entries that are not erased, oldest first.
         next:
           type: integer
+          format: int64
           description: The start of the next page. Absent on the last one.
     LedgerReport:
       type: object
@@ -6716,18 +6843,23 @@ components:
           description: The identity of the log; absent while the ledger is empty.
         size:
           type: integer
+          format: int64
           description: The size of the newest checkpoint that the core can sign.
         covering_size:
           type: integer
+          format: int64
           description: The smallest size of a checkpoint that covers everything that the core has ordered.
         corrupt_files:
           type: integer
+          format: int64
           description: Corrupt files that the core has found since it started or the epoch began.
         restored_files:
           type: integer
+          format: int64
           description: Files that it has completed or replaced in that time.
         incomplete_files:
           type: integer
+          format: int64
           description: Files that its last check could not restore; absent until the first check has ended.
     LegalHold:
       type: object
@@ -6783,6 +6915,7 @@ components:
       properties:
         ordinal:
           type: integer
+          format: int64
           description: Its position, equal on all correct cores.
         alarm:
           $ref: '#/components/schemas/AlarmRecord'
@@ -6812,6 +6945,7 @@ components:
           type: object
           additionalProperties:
             type: integer
+            format: int64
           description: The position up to which each channel has expired on it, or 0. Absent for a restricted reader.
     MeasuredPath:
       type: object
@@ -6838,6 +6972,7 @@ components:
           description: Whether the edge avoids it because of a recent fault.
         rtt_microseconds:
           type: integer
+          format: int64
           description: The smoothed round-trip time; 0 if it was never measured.
         loss_per_mille:
           type: integer
@@ -6867,6 +7002,7 @@ components:
           description: Its load in percent.
         batches:
           type: integer
+          format: int64
           description: Number of batches that it matched against the rules or parsed.
         mode:
           type: string
@@ -6879,6 +7015,7 @@ components:
           description: How many of its archive files were missing at the last inventory; null if none were.
         stored_bytes:
           type: integer
+          format: int64
           description: The bytes of the archive that depend on it. Absent if its node has no archive.
     NodeAttestation:
       type: object
@@ -6918,12 +7055,14 @@ components:
       properties:
         ordered:
           type: integer
+          format: int64
           description: The last position of the core's feed.
         cold:
           $ref: '#/components/schemas/ColdReport'
           description: The state of its cold tier.
         remaining_bytes:
           type: integer
+          format: int64
           description: The size of the local files up to the position. Absent until the archive has reached it.
     OutputReport:
       type: object
@@ -6938,27 +7077,34 @@ components:
           description: ID of its gateway.
         position:
           type: integer
+          format: int64
           description: Everything up to this feed position has been written.
         lag_events:
           type: integer
+          format: int64
           description: Number of events after that position, plus what is queued at the gateway.
         records:
           type: integer
+          format: int64
           description: Number of records, notifications or ticket updates that the destination has accepted.
         refused:
           type: integer
+          format: int64
           description: Number of records that the destination rejected permanently.
         trouble:
           type: string
           description: Why nothing is being written. Absent if healthy.
         queued:
           type: integer
+          format: int64
           description: How many records, notifications or tickets wait at the gateway. Absent if none do.
         shortened:
           type: integer
+          format: int64
           description: How many records were shortened to fit the destination. Absent if none were.
         gaps:
           type: integer
+          format: int64
           description: How often entries were deleted or had expired before they were written. Absent if none were.
         waiting_since:
           type: string
@@ -6966,6 +7112,7 @@ components:
           description: The time of the oldest pending entry. Absent if there is none.
         stands_seconds:
           type: integer
+          format: int64
           description: How long it has been stalled with records pending; 0 if it is paused.
         gateway_is_linked:
           type: boolean
@@ -6975,6 +7122,7 @@ components:
           description: Whether an operator has paused it.
         order_wait_ms:
           type: integer
+          format: int64
           description: How long an event waits for earlier ones, in milliseconds. Absent if the output does not sort by time.
     OutputsResponse:
       type: object
@@ -6986,6 +7134,7 @@ components:
           description: The definitions in YAML.
         version:
           type: integer
+          format: int64
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
     OwnAddressReport:
       type: object
@@ -7005,6 +7154,7 @@ components:
       properties:
         number:
           type: integer
+          format: int64
           description: Its number, from 1.
         time:
           type: string
@@ -7089,9 +7239,11 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: A number that rises with every change of this response.
         revision:
           type: integer
+          format: int64
           description: The history number of the decision that applied the policy; 0 if there is no policy.
         text:
           type: string
@@ -7119,27 +7271,35 @@ components:
           description: ID of the rule.
         started:
           type: integer
+          format: int64
           description: All cases.
         running:
           type: integer
+          format: int64
           description: Unfinished cases that are being followed.
         finished:
           type: integer
+          format: int64
           description: Cases that are at an end of the model.
         fitting:
           type: integer
+          format: int64
           description: Finished cases without a deviation.
         deviated:
           type: integer
+          format: int64
           description: Cases with a deviation, finished or not.
         violated:
           type: integer
+          format: int64
           description: Cases that violated a goal.
         expired:
           type: integer
+          format: int64
           description: Cases that expired unfinished.
         evicted:
           type: integer
+          format: int64
           description: Cases that were evicted unfinished.
     ProcessesResponse:
       type: object
@@ -7189,6 +7349,7 @@ components:
           description: The name of a metric with its labels.
         count:
           type: integer
+          format: int64
           description: The count.
     Receipt:
       type: object
@@ -7200,6 +7361,7 @@ components:
           description: The SHA-256 of the signed decision, in hex.
         number:
           type: integer
+          format: int64
           description: Its number in the history. Absent if it was rejected.
         code:
           type: string
@@ -7237,6 +7399,7 @@ components:
           description: '`store_full`, `rules_full`, `owner_full`, `ledger_quota` or `backlog`.'
         count:
           type: integer
+          format: int64
           description: How often.
         last:
           type: string
@@ -7260,6 +7423,7 @@ components:
           description: Whether that waits for the next epoch, because the first state of this one still has the tenant.
         locked_objects:
           type: integer
+          format: int64
           description: The number of its cold objects that the store does not delete. Absent if there are none.
         locked_until:
           type: string
@@ -7272,6 +7436,7 @@ components:
       properties:
         number:
           type: integer
+          format: int64
           description: Identifies it. Later grants have higher numbers.
         reason:
           enum: [scheduled, detected, suspected, requested]
@@ -7301,6 +7466,7 @@ components:
           description: The current epoch.
         version:
           type: integer
+          format: int64
           description: Rises with every change.
         cores:
           type: array
@@ -7320,6 +7486,7 @@ components:
           description: The number of its recent requests.
         next_at:
           type: integer
+          format: int64
           description: The earliest time of the next one, in nanoseconds since 1970 UTC.
     ReplicaReport:
       type: object
@@ -7342,6 +7509,7 @@ components:
           description: Its process ID.
         start_counter:
           type: integer
+          format: int64
           description: The number of times it was started with this data directory.
         epoch:
           type: integer
@@ -7357,15 +7525,18 @@ components:
           description: The SHA-256 of its rules in hex.
         alarms:
           type: integer
+          format: int64
           description: The total number of alarms raised.
         alarms_changing:
           type: integer
           description: The number of alarms with events not yet included in a revision.
         events_delivered:
           type: integer
+          format: int64
           description: The number of events since the process started or the epoch began.
         journal_bytes:
           type: integer
+          format: int64
           description: The size of its journal.
         disk_trouble:
           type: string
@@ -7450,6 +7621,7 @@ components:
           description: The outputs.
         time_offset_seconds:
           type: integer
+          format: int64
           description: How many seconds agreed time is ahead of its clock, or behind if negative. Absent up to a minute.
         time:
           type: string
@@ -7457,12 +7629,15 @@ components:
           description: Its wall clock when it responded.
         journal_limit_bytes:
           type: integer
+          format: int64
           description: The size limit of its journal.
         disk_free_bytes:
           type: integer
+          format: int64
           description: The free space of the file system with its journal.
         disk_bytes:
           type: integer
+          format: int64
           description: The size of that file system.
     ReportDefinition:
       type: object
@@ -7537,6 +7712,7 @@ components:
           description: When the next period is due. It is in the past while that one waits.
         dropped:
           type: integer
+          format: int64
           description: The number of reports that were too old to send, or that the mail server rejected permanently.
         last_sent:
           type: string
@@ -7561,6 +7737,7 @@ components:
           description: The reports, oldest first.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
     RestartPoint:
       type: object
@@ -7572,9 +7749,11 @@ components:
           description: SHA-256 of the state in hex. Absent if the core has no state.
         height:
           type: integer
+          format: int64
           description: Number of the last cut known to the core.
         batches:
           type: integer
+          format: int64
           description: Number of ordered batches that the core has.
         waits:
           type: boolean
@@ -7598,6 +7777,7 @@ components:
           description: The hash of that sharing.
         until:
           type: integer
+          format: int64
           description: Until when it waits for other votes, in nanoseconds since 1970 UTC.
     RestoredEvents:
       type: object
@@ -7606,9 +7786,11 @@ components:
       properties:
         unfilled:
           type: integer
+          format: int64
           description: The last missing position of the uploaded channels, unless it precedes the upload; otherwise 0.
         missing:
           type: integer
+          format: int64
           description: The last missing position of any channel; 0 if nothing is missing within the retention.
     RetentionForecast:
       type: object
@@ -7620,15 +7802,18 @@ components:
           description: The channel that has this limit. Absent for the limit of the whole archive.
         limit_bytes:
           type: integer
+          format: int64
           description: The limit; 0 if there is none.
         needed_bytes:
           type: integer
+          format: int64
           description: The size that the configured retention needs.
         days:
           type: integer
           description: The longest configured retention under this limit.
         expected_span_seconds:
           type: integer
+          format: int64
           description: The age at which the limit will delete events. Absent if it suffices.
     RetentionReport:
       type: object
@@ -7641,9 +7826,11 @@ components:
           description: When the oldest batch in the journal was ordered. Absent if there is none, or if it is unknown.
         journal_span_seconds:
           type: integer
+          format: int64
           description: The seconds since then.
         disk_shortfall_bytes:
           type: integer
+          format: int64
           description: By how much the disks are too small for the retention, the size limits and the ledger's growth, or
             0.
         low_disk:
@@ -7651,9 +7838,11 @@ components:
           description: Which disk is running out of space or inodes. Absent if none is.
         ledger_bytes:
           type: integer
+          format: int64
           description: The size of the ledger, including its seals. Absent without a ledger.
         ledger_growth_bytes:
           type: integer
+          format: int64
           description: What the ledger's permanent entries will add in 90 days, at the rate of the last week.
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
@@ -7697,6 +7886,7 @@ components:
           description: Up to 20 versions, oldest first. The last one is in effect. Empty before the first decision.
         version:
           type: integer
+          format: int64
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
     RulePartResponse:
       type: object
@@ -7737,6 +7927,7 @@ components:
       properties:
         number:
           type: integer
+          format: int64
           description: Number of the decision in the history; 0 for the cores' local rule files.
         time:
           type: string
@@ -7769,6 +7960,7 @@ components:
             the prefix `packed: ` is followed by base64-encoded Brotli (RFC 7932) data."
         version:
           type: integer
+          format: int64
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
     ScanPage:
       type: object
@@ -7788,6 +7980,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of its last change in the history; 0 if there is none.
         bytes:
           type: integer
@@ -7812,6 +8005,7 @@ components:
           description: The number of alarms that it raised or revised, including those that an exception suppressed.
         skipped_rows:
           type: integer
+          format: int64
           description: The number of rows that lacked a column of the key.
         reason:
           type: string
@@ -7851,6 +8045,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
         rules:
           type: array
@@ -7894,6 +8089,7 @@ components:
           description: The cursor of the next page. Absent on the last one.
         count:
           type: integer
+          format: int64
           description: Number of events.
         values:
           type: array
@@ -7902,6 +8098,7 @@ components:
           description: The values of `field` or `split_by`, most frequent first.
         different:
           type: integer
+          format: int64
           description: Number of distinct values.
         times:
           type: array
@@ -7918,6 +8115,7 @@ components:
           description: Whether there are more rows, or more events than `sort_by` returned.
         uncounted_max:
           type: integer
+          format: int64
           description: 'Present if only some values were counted: none of the others occurs more often than this. The listed
             counts are exact, but `different` is an estimate.'
         columns:
@@ -7987,6 +8185,7 @@ components:
           description: The rules, in the form of `/v1/rules`; empty for the cores' local rule files.
         version:
           type: integer
+          format: int64
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
         digest:
           type: string
@@ -7998,6 +8197,7 @@ components:
       properties:
         id:
           type: integer
+          format: int64
           description: Increases from round to round.
         faults:
           type: integer
@@ -8027,6 +8227,7 @@ components:
           description: Increases whenever dealings are discarded.
         deal_from:
           type: integer
+          format: int64
           description: When dealing may begin, in nanoseconds since 1970 UTC. Absent until a quorum has joined.
     SignedSnapshot:
       type: object
@@ -8070,6 +8271,7 @@ components:
       properties:
         replaces:
           type: integer
+          format: int64
           description: The revision of the key whose period it ends; 0 for the first key.
         threshold:
           type: integer
@@ -8114,9 +8316,11 @@ components:
       properties:
         revision:
           type: integer
+          format: int64
           description: The number of its decision in the history; 0 if there is no key.
         entry:
           type: integer
+          format: int64
           description: The index of that decision in the ledger.
         dealing:
           $ref: '#/components/schemas/SigningDealing'
@@ -8146,6 +8350,7 @@ components:
       properties:
         height:
           type: integer
+          format: int64
           description: The number of its last cut, or without a snapshot that of the core's last cut.
         snapshot:
           $ref: '#/components/schemas/SignedSnapshot'
@@ -8157,6 +8362,7 @@ components:
       properties:
         batches:
           type: integer
+          format: int64
           description: The number of ordered batches. For a checkpoint, it is rounded down to the checkpoint interval.
         chain:
           type: string
@@ -8180,9 +8386,11 @@ components:
           description: 'The stream class: `bulk` or `urgent`.'
         time:
           type: integer
+          format: int64
           description: When the edge made the report, by its own clock, in nanoseconds since 1970 UTC.
         age_ms:
           type: integer
+          format: int64
           description: Milliseconds since this core received the report.
         paths:
           type: array
@@ -8205,12 +8413,15 @@ components:
           description: The incarnation of the edge's spool, as a string because it can need all 64 bits.
         delivered:
           type: integer
+          format: int64
           description: The sequence number up to which all batches are delivered.
         durable:
           type: integer
+          format: int64
           description: The sequence number up to which all batches are delivered and on disk.
         waiting:
           type: integer
+          format: int64
           description: The number of undelivered batches in the edge's spool.
         chain:
           type: array
@@ -8234,9 +8445,11 @@ components:
       properties:
         number:
           type: integer
+          format: int64
           description: Number of the exception.
         alarms:
           type: integer
+          format: int64
           description: Number of alarms, or of events if the exception has a condition.
         last:
           type: string
@@ -8310,6 +8523,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
         tables:
           type: array
@@ -8405,6 +8619,7 @@ components:
             then.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
     TokenRequestRecord:
       type: object
@@ -8422,9 +8637,11 @@ components:
           description: A hash of the request.
         time:
           type: integer
+          format: int64
           description: When it was applied, in seconds of agreed time.
         decision:
           type: integer
+          format: int64
           description: The number of its decision in the history.
         subject:
           type: string
@@ -8452,6 +8669,7 @@ components:
           description: Those that are not revoked, oldest first.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.
     Topic:
       type: object
@@ -8524,6 +8742,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of its last change in the history; 0 if there is none.
         clients:
           type: array
@@ -8544,9 +8763,11 @@ components:
           type: array
           items:
             type: integer
+            format: int64
           description: The indexes of their decisions in the ledger.
         events:
           type: integer
+          format: int64
           description: The number of their events that the cores have not refused.
     UsageResponse:
       type: object
@@ -8568,6 +8789,7 @@ components:
           description: The list in YAML. Each user has a name, a role and optional channels.
         version:
           type: integer
+          format: int64
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
         accounts:
           type: array
@@ -8584,6 +8806,7 @@ components:
           description: The value.
         count:
           type: integer
+          format: int64
           description: Number of events.
     WorkspaceItem:
       type: object
@@ -8601,6 +8824,7 @@ components:
           description: The definition. The cores do not interpret it.
         version:
           type: integer
+          format: int64
           description: The number of its last change in the history.
         author:
           type: string
@@ -8612,6 +8836,7 @@ components:
       properties:
         version:
           type: integer
+          format: int64
           description: The number of its last change in the history; 0 if there is none.
         items:
           type: array
@@ -8638,6 +8863,7 @@ components:
           description: Its agreed time.
         number:
           type: integer
+          format: int64
           description: Its number in the history.
     WriteOffsResponse:
       type: object
@@ -8651,4 +8877,5 @@ components:
           description: The entries, oldest first.
         version:
           type: integer
+          format: int64
           description: The number of changes so far.

@@ -1,4 +1,3 @@
-using Massif.Analysis;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;

@@ -38,8 +38,8 @@ internal sealed class RemainingPlaces(OperationContext context, ErasurePlan plan
 
     private void AddEntries(string what, IEnumerable<LedgerRecord> records) => _places.AddRange(LedgerRecordSearch.Describe(what, records));
 
-    private static IEnumerable<string> TextsOf(Contracts.CaseAlarm copy) =>
-        copy.Rule == Cep.BuiltInRule.Manual.Id ? [copy.Title] : copy.Key.Values;
+    private static string[] TextsOf(Contracts.CaseAlarm copy) =>
+        copy.Rule == Cep.BuiltInRule.Manual.Id ? [copy.Title] : [.. copy.Key.Values];
 
     private async Task AddAlarmsAsync(AlarmSurvey survey, CancellationToken cancel)
     {

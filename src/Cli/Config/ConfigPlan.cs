@@ -1,6 +1,4 @@
 using Massif.Admin;
-using Massif.Client;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using static System.FormattableString;

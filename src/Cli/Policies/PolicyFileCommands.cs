@@ -3,10 +3,7 @@ using Massif.Admin;
 using Massif.Analysis.Policies;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Contracts;
-using Massif.Domain;
 using Massif.Mis.Edge.Settings;
-using Massif.Query;
 using Massif.Reb.Protocol;
 
 namespace Massif.Cli;

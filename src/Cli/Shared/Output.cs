@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
 using Spectre.Console;

@@ -68,7 +68,7 @@ internal static class ApiInput
     // The messages of the serializer name the types of this program.
     private static T Read<T>(JsonElement json)
     {
-        var members = Strict.GetTypeInfo(typeof(T)).Properties;
+        var members = Strict.GetTypeInfo<T>().Properties;
         var allowed = string.Join(", ", members.Select(one => one.Name).DefaultIfEmpty("none"));
         if (json.EnumerateObject().Select(one => one.Name).Except(members.Select(one => one.Name)).FirstOrDefault() is { } unknown)
             throw BadRequest($"Unknown member '{unknown}'. The members are: {allowed}.");

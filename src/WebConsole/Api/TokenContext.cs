@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Client;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Tokens;

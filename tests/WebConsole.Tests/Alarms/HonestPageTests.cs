@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;
 
@@ -24,7 +23,7 @@ public sealed class HonestPageTests() : AlarmPages()
         await Button(olga, "Deny now").DispatchEventAsync("click", new { detail = 2 });
         await Button(olga, "Back").ClickAsync();
         await Button(olga, "Preview").WaitForAsync();
-        Assert.Equal(2, Team.Order.CommandsAfter(0).Commands.Count());
+        Assert.Equal(2, Team.Order.CommandsAfter(0).Commands.Length);
 
         Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [203.0.113.5]");
         await page.GotoAsync("/blocks");

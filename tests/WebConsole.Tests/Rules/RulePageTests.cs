@@ -108,8 +108,8 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "Roll back", "Rolled back to version");
         Assert.Equal(applied, await ReadDeployedAsync());
 
-        var automatic = _team.Order.History.Last(one => one.Lines().Any(line => line.Contains("removed", StringComparison.Ordinal)))
-            with { Number = 99, Operator = "rule ann" };
+        var removal = _team.Order.History.Last(one => one.Lines().Any(line => line.Contains("removed", StringComparison.Ordinal)));
+        var automatic = removal with { Number = 99, Operator = "rule ann" };
         foreach (var core in _team.Replicas.Replicas) core.History = [.. _team.Order.History, automatic];
         await page.GotoAsync("/audit?filter=ann+removed+my-rule");
         await page.GetByText("All user actions 1").WaitForAsync();
