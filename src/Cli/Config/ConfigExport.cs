@@ -20,17 +20,19 @@ internal static class ConfigExport
         if (existing.Contains(ConfigSettings.Name)) settings.Read(Path.Combine(root, ConfigSettings.Name), set.Errors);
         set.Errors.ThrowIfAny();
         set.Settings.Unmanaged.UnionWith(settings.Unmanaged);
+        set.Settings.Tenant = existing.Contains(ConfigSettings.Name) ? settings.Tenant : session.Tenant;
         await set.LoadAsync(session, cancel);
 
         // Files that already say the same keep their layout and their comments.
-        var equal = existing.Count == 0 ? [] : await FindEqualAsync(session, root, cancel);
+        var (equal, equalFiles) = existing.Count == 0 ? ([], []) : await FindEqualAsync(session, root, cancel);
         var files = new List<ConfigFile>();
         foreach (var kind in set.Kinds) files.AddRange(await kind.ExportAsync(cancel).ToListAsync(cancel));
         if (!existing.Contains(ConfigSettings.Name) || settings.ToString() != set.Settings.ToString())
             files.Add(new(ConfigSettings.Name, set.Settings.ToString()));
         var obsolete = existing.Except(files.Select(file => file.Path))
             .Where(path => path != ConfigSettings.Name && !IsEqual(path)).ToList();
-        files.RemoveAll(file => IsEqual(file.Path) || (existing.Contains(file.Path) && ReadFile(file.Path) == file.Text));
+        files.RemoveAll(file => IsEqual(file.Path) || equalFiles.Contains(file.Path)
+            || (existing.Contains(file.Path) && ReadFile(file.Path) == file.Text));
 
         var replaced = files.Select(file => file.Path).Intersect(existing).ToList();
         foreach (var path in replaced) session.Show($"replace {path}");
@@ -39,7 +41,7 @@ internal static class ConfigExport
         foreach (var kind in set.Kinds.Where(kind => kind.Path.EndsWith('/'))) Write(new(kind.Path + Placeholder, ""));
         files.ForEach(Write);
         foreach (var path in obsolete) File.Delete(Path.Combine(root, path));
-        session.Say($"{root} has the configuration of {session.Domain.Name} (files written: {files.Count}).");
+        session.Say($"{root} has the configuration of {ConfigPlan.TargetOf(session)} (files written: {files.Count}).");
 
         bool IsEqual(string path) => equal.Exists(kind => path.StartsWith(kind, StringComparison.Ordinal));
 
@@ -53,18 +55,26 @@ internal static class ConfigExport
         }
     }
 
-    /// <summary>Returns the paths of the kinds in which a directory agrees with the domain; none if it has errors.</summary>
-    private static async Task<List<string>> FindEqualAsync(DomainSession session, string root, CancellationToken cancel)
+    /// <summary>Returns the paths of the kinds and single files in which a directory agrees with the domain; none after errors.</summary>
+    private static async Task<(List<string> Kinds, HashSet<string> Files)> FindEqualAsync(
+        DomainSession session, string root, CancellationToken cancel)
     {
         var set = ConfigSet.Read(root);
         await set.LoadAsync(session, cancel);
         set.Check();
-        if (!set.Errors.None) return [];
+        if (!set.Errors.None) return ([], []);
         var equal = new List<string>();
-        foreach (var kind in set.Kinds.Where(kind => kind.IsManaged))
-            if (!await kind.PlanAsync(cancel).AnyAsync(cancel) && kind.Source is not null) equal.Add(kind.Path);
+        var files = set.Lists.Files.Concat(set.Tables.Files).Concat(set.Dashboards.Files)
+            .Select(one => Path.GetRelativePath(root, one.File)).ToHashSet();
+        foreach (var kind in set.Kinds.Where(kind => kind.Source is not null))
+        {
+            var changed = await kind.PlanAsync(cancel).Select(change => change.File).ToListAsync(cancel);
+            if (changed.Count == 0) equal.Add(kind.Path);
+            files.ExceptWith(changed);
+        }
+
         if (!equal.Contains(set.Fleet.Path) || !equal.Contains(set.Parsers.Path)) equal.RemoveAll(IsOfFleet);
-        return equal;
+        return (equal, files);
 
         bool IsOfFleet(string path) => path == set.Fleet.Path || path == set.Parsers.Path;
     }

@@ -19,6 +19,10 @@ internal sealed class ConfigPlan
 
     private DomainSession Session => _set.Session!;
 
+    /// <summary>Returns the name of the domain, with that of a tenant.</summary>
+    public static string TargetOf(DomainSession session) =>
+        session.Tenant == DomainTenant.DefaultName ? session.Domain.Name : $"the tenant {session.Tenant} in {session.Domain.Name}";
+
     /// <summary>Compares a set that is loaded and checked. Fails with all errors of its files.</summary>
     public static async Task<ConfigPlan> CreateAsync(ConfigSet set, CancellationToken cancel)
     {
@@ -29,18 +33,19 @@ internal sealed class ConfigPlan
         return new(set, [.. changes.OrderBy(change => change.IsLast)]);
     }
 
-    /// <summary>Returns the differences by file, each with whoever last changed it by other means.</summary>
+    /// <summary>Returns the differences by file, each with whoever has changed it since the last apply.</summary>
     public async Task<List<string>> DescribeAsync(CancellationToken cancel)
     {
         if (Changes.Count == 0) return [];
         var history = await Session.Cores.GetHistoryAsync(cancel) ?? throw Session.Unknown("the history");
         var lines = new List<string>();
+        var lastApplied = history.LastOrDefault(entry => entry.Proof?.Notes?.ContainsKey(DecisionNotes.Config) == true)?.Number ?? 0;
         foreach (var file in Changes.GroupBy(change => change.File))
         {
             lines.Add(file.Key);
             lines.AddRange(file.SelectMany(change => change.Lines).Select(line => $"  {line}"));
             lines.AddRange(file.SelectMany(change => LastChangesOf(change, history)).Distinct().OrderBy(entry => entry.Number)
-                .Where(entry => entry.Proof?.Notes?.ContainsKey(DecisionNotes.Config) != true)
+                .Where(entry => entry.Number > lastApplied)
                 .Select(entry => Invariant($"  changed outside the directory by {entry.Signers()} at {entry.Time:u}")));
         }
 
@@ -96,15 +101,16 @@ internal sealed class ConfigPlan
             {
                 await change.DecideAsync(cancel);
             }
-            catch (OperationException failure)
+            catch (Exception failure) when (failure is OperationException or OperationCanceledException)
             {
-                throw failure.With($"It stopped at {change.File}. Applied before: {FilesOf(applied)}. Run the command again to resume.");
+                throw (failure as OperationException ?? Failure.NotDone())
+                    .With($"It stopped at {change.File}. Applied before: {FilesOf(applied)}. Run the command again to resume.");
             }
 
             (needsApproval ? proposed : applied).Add(change);
         }
 
-        if (applied.Count > 0) Session.Show($"Applied: {FilesOf(applied)}.");
+        if (applied.Count > 0) Session.Show($"Applied to {TargetOf(Session)}: {FilesOf(applied)}.");
         if (proposed.Count == 0) return;
         Session.Show($"Proposed: {FilesOf(proposed)}.");
         var result = ProposalFile.Create(Session, proposals);

@@ -129,6 +129,7 @@ public sealed record IncidentEdit(
             "case.comment" => $"commented on {Count("alarm")}",
             _ => null,
         };
-        return did is null || c["incident"] is null ? did : $"incident {c["incident"]}: {did}{ReleasedWording.Reason(c)}";
+        var reason = c["reason"] is { } text ? $": {text}" : "";
+        return did is null || c["incident"] is null ? did : $"incident {c["incident"]}: {did}{reason}";
     }
 }

@@ -4,7 +4,8 @@ namespace Massif.Contracts;
 public static class ChangeWording
 {
     /// <summary>Returns one line for each change.</summary>
-    public static IReadOnlyList<string> Lines(IEnumerable<Change> changes) => [.. changes.Select(Of)];
+    public static IReadOnlyList<string> Lines(IEnumerable<Change> changes) =>
+        [.. changes.Where(change => change["alarm"] != AlarmAction.NoAlarm).Select(Of)];
 
     /// <summary>Returns the text for a code, or else the stored text.</summary>
     public static string? Of(Change? code, string? text) => code is null ? text : Of(code);

@@ -74,6 +74,8 @@ public sealed class ConfigTestCommandTests : IDisposable
         Write("fleet/web.yaml", "pipeline: []\n");
         Write("tables/big.csv", "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n");
         Directory.CreateDirectory(_repository["rules/shared"]);
+        Write("tables/titled.csv", "Staff,,\nuser,team,room\nann,desk,1\n");
+        Write("tables/merged.csv", "user\n<<<<<<< HEAD\nann\n=======\nbob\n>>>>>>> other\n");
         Write("output.yaml", "outputs: []\n");
         var (code, _, error) = await TestAsync();
         Assert.Equal(ExitCodes.Usage, code);
@@ -81,6 +83,7 @@ public sealed class ConfigTestCommandTests : IDisposable
         [
             "rules/a.yaml:4:", "rules/b.yaml.txt:", "lists/ours.txt:2:", "tables/staff.csv:3:", "users.yaml:2:", "tuning.yaml:2:",
             "searches/x.yaml:3:", "fleet/web.yaml:", "Did you mean outputs.yaml?", "tables/big.csv:1:", "rules/shared: is empty",
+            "tables/titled.csv:1:", "tables/merged.csv: it has the markers",
         ];
         Assert.All(places, place => Assert.Contains(place, error, StringComparison.Ordinal));
     }

@@ -88,6 +88,8 @@ public sealed class ConfigTests : IDisposable
         Write("tables/staff.csv", "user,team\nann,back\n");
         File.Delete(Path.Combine(Repository, "lists/ours.txt"));
         Assert.Contains("there is no list or table ours", (await ApplyAsync(it, Repository)).Error, StringComparison.Ordinal);
+        Write("massif.yaml", "tenant: acme\n");
+        Assert.Contains("describes the tenant acme", (await ApplyAsync(it, Repository)).Error, StringComparison.Ordinal);
         File.Delete(_files["empty/policy.yaml"]);
         File.Delete(_files["empty/assets.yaml"]);
         Assert.Contains("--allow-removals", (await ApplyAsync(it, _files["empty"])).Error, StringComparison.Ordinal);

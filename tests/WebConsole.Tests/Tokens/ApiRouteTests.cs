@@ -32,6 +32,7 @@ public sealed class ApiRouteTests
         foreach (var ((line, body), answer) in requests.Zip(first)) Assert.Equal(answer, $"{await api.CallAsync(line, body, key: line)}");
         Assert.Equal(requests.Length, api.Team.Order.History.Count(entry => entry.Operator == "console1/token:soar"));
 
+        await api.CallAsync($"POST /alarms/{id}/ack", null, 409);
         var other = await api.CallAsync("POST /blocks", """{"address":"203.0.113.8"}""", 422, key: "POST /blocks");
         Assert.Equal("key_reused", $"{other.GetProperty("code")}");
         api.UseNewToken("other", TokenScopes.BlocksWrite);

@@ -124,6 +124,12 @@ internal sealed class ConfigSet
     {
         Session = session;
         if (session.WhyRestricted("this part of the configuration") is { } reason) throw Failure.NotDone(reason);
+        if (Settings.Tenant is { } tenant && tenant != session.Tenant)
+        {
+            throw Failure.Invalid($"{SettingsFile}: this directory describes the tenant {tenant}, not {session.Tenant}. "
+                + "Check --tenant, or delete the key tenant to use the directory for any.");
+        }
+
         _ = session.Cores; // The first use creates it.
         return Task.WhenAll((only.Count > 0 ? only : Kinds).Select(kind => kind.LoadAsync(cancel)));
     }

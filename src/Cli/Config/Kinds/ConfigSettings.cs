@@ -2,15 +2,18 @@ using Massif.Configuration;
 
 namespace Massif.Cli;
 
-/// <summary>The file in which a configuration directory names what it leaves out.</summary>
+/// <summary>The file in which a configuration directory names its tenant, and what it leaves out.</summary>
 internal sealed class ConfigSettings
 {
     public const string Name = "massif.yaml";
 
-    private const string UnmanagedKey = "unmanaged", RemovedKey = "removed_rules", BuiltInKey = "built_in_rules";
+    private const string TenantKey = "tenant", UnmanagedKey = "unmanaged", RemovedKey = "removed_rules", BuiltInKey = "built_in_rules";
     private const int MaxItems = 10_000;
 
     private static readonly string[] Folders = ["lists", "tables", "dashboards", "searches"];
+
+    /// <summary>Gets or sets the tenant that the directory describes; null if it suits any.</summary>
+    public string? Tenant { get; set; }
 
     /// <summary>Gets the items that something else maintains, as in <c>lists/botnets</c>.</summary>
     public SortedSet<string> Unmanaged { get; } = new(StringComparer.Ordinal);
@@ -41,12 +44,14 @@ internal sealed class ConfigSettings
             else root.Error(item, "is not the ID of a rule");
         }
 
+        Tenant = root.Has(TenantKey) ? root.Text(TenantKey) : null;
         HasBuiltInRules = root.Flag(BuiltInKey, true);
         root.End();
     }
 
     public override string ToString() =>
-        $"# What apply leaves as it is, such as lists/botnets.\n{ListOf(UnmanagedKey, Unmanaged)}"
+        (Tenant is null ? "" : $"{TenantKey}: {Tenant}\n")
+        + $"# What apply leaves as it is, such as lists/botnets.\n{ListOf(UnmanagedKey, Unmanaged)}"
         + (HasBuiltInRules
             ? $"# Built-in rules that the domain does without.\n{ListOf(RemovedKey, RemovedRules.Keys)}"
             : $"{BuiltInKey}: false\n");

@@ -63,10 +63,12 @@ internal sealed class TableConfig(ConfigSet set) : FolderKind<LookupTable, Table
         using var stream = File.OpenRead(file);
         var content = IndicatorFile.Load(stream, TableImport.FileBytesMax);
         var header = Csv.FirstRowsOf(TextEncodings.Open(new MemoryStream(content.Array!, 0, content.Count))).FirstOrDefault();
+        if (header?.Cells is [_, _, ..] && header.Cells.Count(cell => cell.Length > 0) == 1)
+            throw new FormatException($"line {header.Line}: the first row must name the columns; delete a title above it");
         if (header?.Cells[0].StartsWith("version https://git-lfs.", StringComparison.Ordinal) == true)
             throw new FormatException("line 1: this is a pointer of Git LFS, not the table; run: git lfs pull");
         var import = new TableImport(name, content, header?.Cells[0] ?? "");
         if (import.Table.Columns.Length > 1) Set.Warnings.AddRange(import.Notes.Select(note => $"{file}: {note}"));
-        return import.Table;
+        return import.Table.Find("=======") is null ? import.Table : throw new FormatException("it has the markers of a merge conflict");
     }
 }

@@ -40,7 +40,7 @@ internal sealed record TuningEntry(string Rule, long? Until, string? Reason)
     public static TuningEntry Read(YamlMap map, bool isException)
     {
         var until = map.Value("until", ParseTime, "a date such as 2027-03-31, or a time such as 2027-03-31T12:00:00Z", isException);
-        var reason = isException || map.Has("reason") ? map.Text("reason") : null;
+        var reason = map.Text("reason", isException ? null : "") is [_, ..] given ? given : null;
         var entry = new TuningEntry(map.Text("rule"), until, reason) { Place = map.Line };
         if (isException)
         {
@@ -57,10 +57,10 @@ internal sealed record TuningEntry(string Rule, long? Until, string? Reason)
     /// <summary>Returns the decision that adds it, unless it has a key.</summary>
     public TuningEdit ToEdit() => new(IsException ? TuningEdit.Except : TuningEdit.Disable, [Rule], Reason, Where: Where) { Until = Until };
 
-    /// <summary>Returns the decision that adds an exception with a key. No alarm has its ID.</summary>
+    /// <summary>Returns the decision that adds an exception with a key.</summary>
     public AlarmAction ToAction() => new(AlarmVerb.Except)
     {
-        Alarms = [new string('0', 32)],
+        Alarms = [AlarmAction.NoAlarm],
         Rule = Rule,
         Key = Key,
         IsExact = IsExact,
