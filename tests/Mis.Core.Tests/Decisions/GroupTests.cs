@@ -44,7 +44,8 @@ public sealed class GroupTests
         Assert.Equal(Analyst, RoleOf(Ann));
         Assert.Equal(Conflict, Join(Ann, "admins"));
         Assert.Equal(Conflict, Join("console1/operator", "admins"));
-        Assert.Equal(Invalid, Join("console1/token:a", "admins"));
+        Assert.Equal(Forbidden, Join("console1/token:a", "admins"));
+        Assert.Equal(Invalid, Join("console1/report:a", "admins"));
         Assert.Equal(Forbidden, _rig.Order(DecisionKind.Membership, "operator", "[")); // Before the text is read.
         Assert.Equal(Forbidden, Join("operator", "admins"));
     }
