@@ -8,6 +8,8 @@ internal sealed class BuiltInShare
     private static readonly Lazy<ILookup<string, string>> Released = new(() =>
         ShippedRules.Released.SelectMany(file => RuleFileEdit.BodiesOf(file)!).ToLookup(rule => rule.Key, rule => rule.Value));
 
+    private static readonly Lazy<Dictionary<string, string>> Shipped = new(() => RuleFileEdit.BodiesOf(ShippedRules.Text)!);
+
     private readonly bool _isShared;
 
     /// <summary>Reads the rules of a domain; null for those of a new one.</summary>
@@ -16,8 +18,9 @@ internal sealed class BuiltInShare
         _isShared = tenant is not null;
         File = TenantRuleFiles.AsBlocks(present ?? ShippedRules.Text, out var bodies);
         Present = bodies;
-        var builtIn = tenant is null ? ShippedRules.Text : TenantRuleFiles.AsBlocks(tenant.Shared);
-        BuiltIn = builtIn == File ? bodies : RuleFileEdit.BodiesOf(builtIn)!;
+        BuiltIn = tenant is not null ? RuleFileEdit.BodiesOf(TenantRuleFiles.AsBlocks(tenant.Shared))!
+            : File == ShippedRules.Text ? bodies
+            : Shipped.Value;
     }
 
     /// <summary>Gets the rule file of the domain, in which each rule begins on a line of its own.</summary>
@@ -35,6 +38,9 @@ internal sealed class BuiltInShare
     /// <summary>Gets the built-in rules that the team has removed, without those that an upgrade has yet to add.</summary>
     public IEnumerable<string> Removed =>
         BuiltIn.Keys.Except(Present.Keys).Intersect(HasBuiltIn ? ShippedRules.OfferedTo(File) : BuiltIn.Keys);
+
+    /// <summary>Begins to read the built-in rules on another thread.</summary>
+    public static void Prepare() => _ = Task.Run(() => Shipped.Value);
 
     /// <summary>Returns whether the team has written or edited a rule of the domain.</summary>
     public bool IsOwn(string id) =>

@@ -106,8 +106,10 @@ internal static class ConfigCommand
     /// <summary>Compares a directory with the domain, and prints the result.</summary>
     private static async Task<ConfigPlan> CompareAsync(DomainSession session, string root, bool runsExamples, CancellationToken cancel)
     {
+        BuiltInShare.Prepare();
         var set = ConfigSet.Read(root);
-        session.Notes = session.Notes.Add(DecisionNotes.Config, set.ComputeHash());
+        if (runsExamples) session.Notes = session.Notes.Add(DecisionNotes.Config, set.ComputeHash());
+        set.Rules.OnlyCompares = !runsExamples;
         await set.LoadAsync(session, cancel);
         set.Check();
         if (runsExamples) set.Rules.Test();

@@ -60,6 +60,7 @@ internal static class ConfigExport
         DomainSession session, string root, CancellationToken cancel)
     {
         var set = ConfigSet.Read(root);
+        set.Rules.OnlyCompares = true;
         await set.LoadAsync(session, cancel);
         set.Check();
         if (!set.Errors.None) return ([], []);

@@ -84,6 +84,9 @@ public sealed class ConfigTests : IDisposable
         Assert.Equal(ExitCodes.Failed, drift.Code);
         Assert.Matches("^tuning.yaml\n  - disabled: rule: ssh-bruteforce\n  changed outside the directory by operator", drift.Output);
 
+        Write("rules/ours.yaml", Rule.Replace("Login from", "Visit from", StringComparison.Ordinal));
+        Assert.Matches("~ ours\n +title: Login from .* -> Visit from ", (await it.TryAsync("config", "diff", Repository)).Output);
+
         // Nothing is applied beside a broken file, nor from the export of a new domain.
         Write("tables/staff.csv", "user,team\nann,back\n");
         File.Delete(Path.Combine(Repository, "lists/ours.txt"));

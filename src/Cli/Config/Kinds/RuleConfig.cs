@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Cep;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Query.Intel;
 using Massif.Query.Tables;
@@ -12,14 +11,16 @@ namespace Massif.Cli;
 /// <summary>The team's rules, and the built-in ones that it has edited. The other built-in rules stay as the domain has them.</summary>
 internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", DecisionKind.Rules, DecisionKind.RuleParts)
 {
-    private const string Head = "rules:\n";
-
-    private readonly List<(string File, RuleSource Source)> _files = [];
-    private readonly OrderedDictionary<string, OwnRule> _own = [];
+    private readonly OrderedDictionary<string, TeamRuleFile> _own = [];
+    private List<string> _paths = [];
+    private List<TeamRuleFile> _files = [];
     private Task<BuiltInShare>? _loading;
     private bool _isBroken, _isCompiled;
 
     public override int Count => Share.Present.Keys.Count(id => !Share.BuiltIn.ContainsKey(id));
+
+    /// <summary>Gets or sets whether nothing will be tested or applied, so that only changed rules need compiling.</summary>
+    public bool OnlyCompares { get; set; }
 
     /// <summary>Gets all rules that the domain will have; null if they have errors. To compile them takes seconds.</summary>
     public RuleSet? Future
@@ -37,6 +38,9 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
 
     private BuiltInShare Share => field ??= _loading?.Result ?? new(null, null);
 
+    private IEnumerable<(TeamRuleFile File, Rule Rule)> Compiled =>
+        _files.SelectMany(file => file.Source?.Rules.Rules ?? [], (file, rule) => (file, rule));
+
     /// <summary>Gets the new text of each rule that changes; null for one that goes.</summary>
     private OrderedDictionary<string, string?> Edits => field ??= FindEdits();
 
@@ -51,21 +55,8 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
             ? $"the rule {user.Definition.Id} reads it"
             : null;
 
-    public override void Read(string source)
-    {
-        var loaded = ConfigFolder.FilesIn(source, ".yaml", Set.Errors).ToList().AsParallel().AsOrdered().Select(file =>
-        {
-            var (errors, warnings) = (new ConfigErrors(), new List<string>());
-            return (file, RuleSource.Load(file, errors, isPartial: true, warnings.Add), errors, warnings);
-        });
-        foreach (var (file, rules, errors, warnings) in loaded)
-        {
-            if (rules is not null) _files.Add((file, rules));
-            _isBroken |= rules is null;
-            Set.Errors.AddRange(errors.Items);
-            Set.Warnings.AddRange(warnings);
-        }
-    }
+    // What a file means depends on the rules of the domain, so it is read in Check.
+    public override void Read(string source) => _paths = [.. ConfigFolder.FilesIn(source, ".yaml", Set.Errors)];
 
     public override async Task LoadAsync(CancellationToken cancel)
     {
@@ -78,17 +69,18 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
         if (!IsManaged) return;
         var before = Set.Errors.Count;
         var stored = Set.Session is null ? new Dictionary<string, string>() : Share.Present;
-        var admitted = _files.AsParallel().AsOrdered().Select(one => Admit(one.File, one.Source, stored)).ToList();
-        foreach (var (index, (source, bodies, errors)) in admitted.Index())
+        _files = [.. _paths.AsParallel().AsOrdered().Select(path => new TeamRuleFile(path, stored, compilesStored: !OnlyCompares))];
+        foreach (var file in _files)
         {
-            _files[index] = (_files[index].File, source);
-            Set.Errors.AddRange(errors.Items);
-            if (bodies is not null) Add(_files[index].File, source, bodies);
+            Set.Errors.AddRange(file.Errors.Items);
+            Set.Warnings.AddRange(file.Warnings);
+            foreach (var id in file.Errors.None ? file.Bodies.Keys : [])
+                if (!_own.TryAdd(id, file)) Set.Errors.Add(file.Path, file.LineOf(id), id, $"is also in {_own[id].Path}");
         }
 
         foreach (var (id, line) in Set.Settings.RemovedRules)
         {
-            var error = _own.TryGetValue(id, out var own) ? $"{id} is also in {own.File}"
+            var error = _own.TryGetValue(id, out var own) ? $"{id} is also in {own.Path}"
                 : Set.Session?.TenantRules is not null ? $"a tenant cannot remove {id}; disable it in tuning.yaml"
                 : null;
             if (error is not null) Set.Errors.Add(Set.SettingsFile, line, "", error);
@@ -97,33 +89,37 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
 
         _isBroken |= Set.Errors.Count > before;
         if (_isBroken) return;
-        foreach (var (id, own) in _own)
+        foreach (var (file, rule) in Compiled)
         {
-            foreach (var counted in own.Rule.Definition.CountedRules().Where(one => !one.Contains('*') && !WillHave(one)))
-                if (BuiltInRule.All.All(rule => rule.Id != counted)) Set.Errors.Add(own.File, own.Line, id, $"there is no rule {counted}");
+            foreach (var counted in rule.Definition.CountedRules().Where(one => !one.Contains('*') && !WillHave(one)))
+                if (BuiltInRule.All.All(own => own.Id != counted)) AddError(file, rule, $"there is no rule {counted}");
         }
 
         _isBroken |= Set.Errors.Count > before;
-        foreach (var (id, own) in _own)
+        foreach (var (file, rule) in Compiled)
         {
-            foreach (var name in SourcesOf(own.Set, own.Rule).Where(IsMissing))
-                Set.Errors.Add(own.File, own.Line, id, $"there is no list or table {name}");
+            foreach (var name in SourcesOf(file.Source!.Rules, rule).Where(IsMissing))
+                AddError(file, rule, $"there is no list or table {name}");
         }
+
+        void AddError(TeamRuleFile file, Rule rule, string message) =>
+            Set.Errors.Add(file.Path, file.LineOf(rule.Definition.Id), rule.Definition.Id, message);
     }
 
     /// <summary>Runs the examples through the team's parsers, and adds an error for each that fails.</summary>
     public List<(string File, ExampleResult Result)> Test()
     {
         if (!IsManaged || Set.Fleet.Parsing is not { } parsers) return [];
-        var others = (Future?.Rules ?? [.. _own.Values.Select(own => own.Rule)]).Select(rule => rule.Definition).ToList();
-        var results = _files.Where(one => Future is not null || one.Source.Rules.IsComplete)
-            .SelectMany(one => ExampleTest.Run(one.Source.Rules, others, parsers).Select(result => (one.File, Result: result))).ToList();
+        var others = (Future?.Rules ?? [.. Compiled.Select(own => own.Rule)]).Select(rule => rule.Definition).ToList();
+        var results = _files.Where(file => file.Source is not null && (Future is not null || file.Source.Rules.IsComplete))
+            .SelectMany(file => ExampleTest.Run(file.Source!.Rules, others, parsers).Select(result => (File: file.Path, Result: result)))
+            .ToList();
         foreach (var (file, result) in results)
             if (result.Difference is { } difference) Set.Errors.Add(file, result.Example.Line, result.Rule, difference);
 
         // The warnings know only the built-in parsers, so an example that raises an alarm is the better witness.
         var proven = results.Where(one => one.Result.Alarms.Count > 0).Select(one => one.Result.Rule);
-        var doubtful = _own.Values.Select(own => own.Rule.Definition).ExceptBy(proven, rule => rule.Id);
+        var doubtful = Compiled.Select(own => own.Rule.Definition).ExceptBy(proven, rule => rule.Id);
         Set.Warnings.AddRange(RuleWarnings.Of(doubtful.Where(rule => rule.Imported.Length == 0)));
         return results;
     }
@@ -135,45 +131,22 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
         Set.Settings.HasBuiltInRules = Share.HasBuiltIn;
         foreach (var id in Share.Removed) Set.Settings.RemovedRules[id] = 0;
         return RuleFileEdit.BodiesOf(Share.File, withComments: true)!.Where(rule => Share.IsOwn(rule.Key))
-            .Select(rule => new ConfigFile($"{Path}{rule.Key}.yaml", $"{Head}{rule.Value}\n")).ToAsyncEnumerable();
+            .Select(rule => new ConfigFile($"{Path}{rule.Key}.yaml", $"{TeamRuleFile.Head}{rule.Value}\n")).ToAsyncEnumerable();
     }
 
     private static IEnumerable<string> SourcesOf(RuleSet rules, Rule rule) =>
         rule.Lists.Concat(rule.Search?.Lists ?? []).Concat(rules.TablesReadBy([rule.Definition])).Distinct();
 
     private bool IsMissing(string name) => name is not (IndicatorList.Any or LookupTable.AssetsName)
-        && !Set.Lists.WillHave(name) && !Set.Tables.WillHave(name) && !_own.Values.Any(own => own.Rule.Definition.Schedule?.Into == name)
+        && !Set.Lists.WillHave(name) && !Set.Tables.WillHave(name) && !Compiled.Any(own => own.Rule.Definition.Schedule?.Into == name)
         && Future?.Rules.Any(rule => rule.Definition.Schedule?.Into == name) == false;
-
-    /// <summary>Admits the conditions of a file. Those that the domain has keep their meaning.</summary>
-    private static (RuleSource Source, Dictionary<string, string>? Bodies, ConfigErrors Errors) Admit(
-        string file, RuleSource source, IReadOnlyDictionary<string, string> stored)
-    {
-        var (bodies, errors) = (RuleFileEdit.BodiesOf(source.Text), new ConfigErrors());
-        if (bodies is null) RuleFileEdit.ItemsOf(file, source.Text, errors);
-        if (bodies is null || bodies.All(rule => stored.GetValueOrDefault(rule.Key) == rule.Value)) return (source, bodies, errors);
-        var earlier = Head + string.Join('\n', bodies.Keys.Select(stored.GetValueOrDefault).OfType<string>());
-        var admitted = source.Admit(file, earlier, errors) ?? source;
-        return (admitted, ReferenceEquals(admitted, source) ? bodies : RuleFileEdit.BodiesOf(admitted.Text), errors);
-    }
-
-    private void Add(string file, RuleSource source, Dictionary<string, string> bodies)
-    {
-        var commented = new Lazy<Dictionary<string, string>>(() => RuleFileEdit.BodiesOf(source.Text, withComments: true)!);
-        foreach (var rule in source.Rules.Rules)
-        {
-            var id = rule.Definition.Id;
-            var own = new OwnRule(file, source, rule, bodies[id], commented);
-            if (!_own.TryAdd(id, own)) Set.Errors.Add(file, own.Line, id, $"is also in {_own[id].File}");
-        }
-    }
 
     private OrderedDictionary<string, string?> FindEdits()
     {
         var edits = new OrderedDictionary<string, string?>();
         if (!IsManaged) return edits;
-        foreach (var (id, own) in _own.Where(one => Share.Present.GetValueOrDefault(one.Key) != one.Value.Body))
-            edits[id] = own.Commented.Value[id];
+        foreach (var (id, own) in _own.Where(one => Share.Present.GetValueOrDefault(one.Key) != one.Value.Bodies[one.Key]))
+            edits[id] = own.Commented[id];
         foreach (var id in Share.Present.Keys.Union(Set.Settings.IsRead ? Share.Removed : []).Except(_own.Keys))
         {
             var isUnwanted = !Set.Settings.HasBuiltInRules || Set.Settings.RemovedRules.ContainsKey(id);
@@ -202,38 +175,41 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
 
     private IEnumerable<ConfigChange> Plan()
     {
-        if (Edits.Count == 0 || Future is not { } after) yield break;
-        var before = PartedRules.Parse(Share.File, Set.Errors, after);
-        if (before is null) yield break;
-        if (RulePlan.Encode(before, after, NextFile, out var excess) is not { } plan)
-        {
-            Set.Errors.Add(Source!, 0, "", string.Join(' ', excess));
-            yield break;
-        }
+        if (Edits.Count == 0) yield break;
 
-        foreach (var rule in plan.Edited)
+        // Only the whole set shows whether a rule that goes is still counted.
+        var plan = OnlyCompares && !Edits.ContainsValue(null) ? null : PlanAll();
+        var changes = plan?.Changes
+            ?? RuleChanges.Between(CompileSome(Edits.Keys.Select(Share.Present.GetValueOrDefault)), CompileSome(Edits.Values));
+        var edited = changes.Added.Concat(changes.Changed.Select(change => change.After)).ToList();
+        foreach (var rule in edited)
         {
             if (rule.Reaction?.Edges.Select(Session.View!.WhyNotOwnEdge).FirstOrDefault(one => one is not null) is { } reason)
-                Set.Errors.Add(_own.GetValueOrDefault(rule.Id)?.File ?? Source!, 0, $"{rule.Id}.reaction.edges", reason);
+                Set.Errors.Add(_own.GetValueOrDefault(rule.Id)?.Path ?? Source!, 0, $"{rule.Id}.reaction.edges", reason);
         }
 
-        var described = plan.Edited.Concat(plan.Changes.Removed).Select(rule => rule.Id);
+        var described = edited.Concat(changes.Removed).Select(rule => rule.Id);
         var others = Edits.Keys.Except(described).Select(id => $"~ {id}: examples, comments or layout");
-        yield return new(Path, DecisionKind.Rules, [.. RuleLines.Of(plan.Changes), .. others], DecideAsync)
+        yield return new(Path, DecisionKind.Rules, [.. RuleLines.Of(changes), .. others], DecideAsync)
         {
             Subjects = [.. Edits.Keys],
             Needs = [DecisionKind.Intel, DecisionKind.Tables],
             Removes = Edits.Count(edit => edit.Value is null && !Share.BuiltIn.ContainsKey(edit.Key)),
         };
 
-        Task DecideAsync(CancellationToken cancel) => Session.ReplaceRulesAsync(Session.RulesRead!, plan.Packed, plan.Parts, cancel);
+        Task DecideAsync(CancellationToken cancel) => Session.ReplaceRulesAsync(Session.RulesRead!, plan!.Packed, plan.Parts, cancel);
     }
 
-    private sealed record OwnRule(string File, RuleSource Source, Rule Rule, string Body, Lazy<Dictionary<string, string>> Commented)
+    /// <summary>Returns the replacement of all rules; null after adding errors.</summary>
+    private RulePlan? PlanAll()
     {
-        public RuleSet Set => Source.Rules;
-
-        public int Line => YamlDocument.Parse(File, Source.Text, new())!.Maps("rules", 0, int.MaxValue)
-            .First(map => map.Text("id") == Rule.Definition.Id).Line;
+        if (Future is not { } after || PartedRules.Parse(Share.File, Set.Errors, after) is not { } before) return null;
+        var plan = RulePlan.Encode(before, after, NextFile, out var excess);
+        if (plan is null) Set.Errors.Add(Source!, 0, "", string.Join(' ', excess));
+        return plan;
     }
+
+    private RuleSet CompileSome(IEnumerable<string?> rules) => string.Join('\n', rules.OfType<string>()) is [_, ..] items
+        ? RuleFile.ParsePartial(Source!, TeamRuleFile.Head + items, Set.Errors) ?? RuleSet.Empty
+        : RuleSet.Empty;
 }
