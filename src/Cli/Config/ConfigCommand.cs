@@ -106,8 +106,7 @@ internal static class ConfigCommand
     /// <summary>Compares a directory with the domain, and prints the result.</summary>
     private static async Task<ConfigPlan> CompareAsync(DomainSession session, string root, bool runsExamples, CancellationToken cancel)
     {
-        BuiltInShare.Prepare();
-        var set = ConfigSet.Read(root);
+        var set = ConfigSet.Read(root, begun => _ = begun.Rules.BeginLoad(session, cancel));
         if (runsExamples) session.Notes = session.Notes.Add(DecisionNotes.Config, set.ComputeHash());
         set.Rules.OnlyCompares = !runsExamples;
         await set.LoadAsync(session, cancel);

@@ -82,13 +82,16 @@ internal sealed class ConfigSet
     private IEnumerable<string> Names => Kinds.Select(kind => kind.Path.TrimEnd('/')).Append(ConfigSettings.Name);
 
     /// <summary>Reads a directory. What is wrong with its files is in <see cref="Errors"/>.</summary>
-    public static ConfigSet Read(string root)
+    /// <param name="root">The directory.</param>
+    /// <param name="begin">Starts work that goes on while the files are read.</param>
+    public static ConfigSet Read(string root, Action<ConfigSet>? begin = null)
     {
         var set = new ConfigSet { _root = root };
         if (!Directory.Exists(root)) throw Failure.Invalid($"{root} is not a directory.");
         set.CheckNames();
         if (set.Errors.None && !set.FilesIn(root).Any(ConfigFolder.IsContent))
             throw Failure.Invalid($"{root} has no configuration. To begin with that of your domain, run: massif config export DIR");
+        begin?.Invoke(set);
         if (File.Exists(set.SettingsFile)) set.Settings.Read(set.SettingsFile, set.Errors);
         foreach (var kind in set.Kinds)
         {

@@ -58,10 +58,19 @@ internal sealed class RuleConfig(ConfigSet set) : ConfigKind(set, "rules/", Deci
     // What a file means depends on the rules of the domain, so it is read in Check.
     public override void Read(string source) => _paths = [.. ConfigFolder.FilesIn(source, ".yaml", Set.Errors)];
 
-    public override async Task LoadAsync(CancellationToken cancel)
+    public override Task LoadAsync(CancellationToken cancel) => BeginLoad(Session, cancel);
+
+    /// <summary>Begins to read the rules of a domain, which takes about as long as to read all files.</summary>
+    public Task BeginLoad(DomainSession session, CancellationToken cancel)
     {
-        var present = await RuleOperations.ReadAsync(Session, cancel);
-        await (_loading = Task.Run(() => new BuiltInShare(present, Session.TenantRules), cancel));
+        BuiltInShare.Prepare();
+        return _loading ??= ReadAsync();
+
+        async Task<BuiltInShare> ReadAsync()
+        {
+            var present = await RuleOperations.ReadAsync(session, cancel);
+            return await Task.Run(() => new BuiltInShare(present, session.TenantRules), cancel);
+        }
     }
 
     public override void Check()
