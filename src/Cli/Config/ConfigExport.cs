@@ -19,8 +19,7 @@ internal static class ConfigExport
         var settings = new ConfigSettings();
         if (existing.Contains(ConfigSettings.Name)) settings.Read(Path.Combine(root, ConfigSettings.Name), set.Errors);
         set.Errors.ThrowIfAny();
-        set.Settings.Unmanaged.UnionWith(settings.Unmanaged);
-        set.Settings.Tenant = existing.Contains(ConfigSettings.Name) ? settings.Tenant : session.Tenant;
+        set.Settings.Continue(settings, session.Tenant);
         await set.LoadAsync(session, cancel);
 
         // Files that already say the same keep their layout and their comments.

@@ -64,9 +64,6 @@ public sealed partial record AlarmAction(AlarmVerb Verb)
     /// <summary>Longest text, in characters.</summary>
     public const int TextMax = 1_000;
 
-    /// <summary>The ID that an exception names if it was not made from an alarm.</summary>
-    public const string NoAlarm = "00000000000000000000000000000000";
-
     /// <summary>Most fields in the key of an exception.</summary>
     public const int KeyFieldsMax = 8;
 

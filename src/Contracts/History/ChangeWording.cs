@@ -3,9 +3,12 @@ namespace Massif.Contracts;
 /// <summary>Renders changes for people. No node stores or compares these lines, so they can be reworded freely.</summary>
 public static class ChangeWording
 {
+    /// <summary>The ID that an exception names if it was not made from an alarm. No line is shown for it.</summary>
+    public const string NoAlarm = "00000000000000000000000000000000";
+
     /// <summary>Returns one line for each change.</summary>
     public static IReadOnlyList<string> Lines(IEnumerable<Change> changes) =>
-        [.. changes.Where(change => change["alarm"] != AlarmAction.NoAlarm).Select(Of)];
+        [.. changes.Where(change => change["alarm"] != NoAlarm).Select(Of)];
 
     /// <summary>Returns the text for a code, or else the stored text.</summary>
     public static string? Of(Change? code, string? text) => code is null ? text : Of(code);

@@ -11,12 +11,19 @@ internal static class Examples
     /// <summary>A core's post.</summary>
     public const string LowDisk = "disks\nlow\n";
 
+    /// <summary>A console that signs for a token which the examples create.</summary>
+    public const string Playbook = "web/token:soar";
+
+    /// <summary>A command of that token.</summary>
+    public const string Block = "do: deny\naddresses: [203.0.113.201]\nedges: [edge1]\nreason: SEC-17\n";
+
     public static readonly (string Kind, string Text)[] All =
     [
         (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),
         ("tuning", """{"do":"except","rules":["guess"],"reason":"ours","seconds":600,"where":"source.ip:192.0.2.0/24"}""" + "\n"),
         ("tuning", """{"do":"disable","rules":["guess"],"seconds":600}""" + "\n"),
         ("tokens", $"create: grafana\nsha256: {new string('a', 64)}\nchannels: [events]\nexpires: \"2200-01-01T00:00:00Z\"\n"),
+        ("tokens", $"create: soar\nsha256: {new string('b', 64)}\nscopes: [\"blocks:write\"]\n"),
         ("groups", """{"group":"/soc","role":"viewer","channels":["events"]}""" + "\n"),
         ("groups", """{"group":"/soc"}""" + "\n"),
         ("tokens", "revoke: grafana\n"),

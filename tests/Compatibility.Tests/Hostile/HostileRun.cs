@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Compatibility.Tests.Replay;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
@@ -87,6 +88,7 @@ internal sealed partial class HostileRun
             }
 
             foreach (var (kind, text) in Examples.All) PlayExample(kind, text, Signers[0]);
+            PlayExample(DecisionKind.Commands, Examples.Block, Examples.Playbook);
             foreach (var node in cores.Domain.Members.Where(node => node.Warden is not null).Take(1))
                 PlayExample(Post.Kind, Examples.Starts, Claim.NameOfWarden(node.Id));
             PlayExample(Post.Kind, Examples.LowDisk, Claim.NameOfCore(cores.Domain.Replicas[0].Id));
@@ -314,9 +316,13 @@ internal sealed partial class HostileRun
         {
             Post.Kind => Claim.SignPost(domain, signer, key, time, lines[0], lines[^1]),
             Claim.Kind => Claim.Sign(domain, signer, key, time, text),
+            _ when signer == Examples.Playbook => SignedText.SignPrecise(domain, kind, signer, key, time, text, DecisionNotes.None
+                .Add(TokenRequestRecord.KeyNote, HashOf(time.ToString("O"))).Add(TokenRequestRecord.RequestNote, HashOf(text))),
             _ => SignedText.SignPrecise(domain, kind, signer, key, time, kind == DecisionKind.Domain ? AtLevel(text, _level) : text),
         };
         return signed.ToBytes();
+
+        static string HashOf(string value) => TokenApi.HashOf(value)[..TokenRequestRecord.HashLength];
     }
 
     [GeneratedRegex(@"^feature_level: \d+", RegexOptions.Multiline)]

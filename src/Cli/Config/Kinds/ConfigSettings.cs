@@ -12,8 +12,8 @@ internal sealed class ConfigSettings
 
     private static readonly string[] Folders = ["lists", "tables", "dashboards", "searches"];
 
-    /// <summary>Gets or sets the tenant that the directory describes; null if it suits any.</summary>
-    public string? Tenant { get; set; }
+    /// <summary>Gets the tenant that the directory describes; null if it suits any.</summary>
+    public string? Tenant { get; private set; }
 
     /// <summary>Gets the items that something else maintains, as in <c>lists/botnets</c>.</summary>
     public SortedSet<string> Unmanaged { get; } = new(StringComparer.Ordinal);
@@ -26,6 +26,13 @@ internal sealed class ConfigSettings
 
     /// <summary>Gets whether the file exists. Without it, removed built-in rules stay removed.</summary>
     public bool IsRead { get; private set; }
+
+    /// <summary>Prepares an export. It keeps the choices of an earlier file, or else names the tenant.</summary>
+    public void Continue(ConfigSettings earlier, string tenant)
+    {
+        Tenant = earlier.IsRead ? earlier.Tenant : tenant;
+        Unmanaged.UnionWith(earlier.Unmanaged);
+    }
 
     public void Read(string file, ConfigErrors errors)
     {

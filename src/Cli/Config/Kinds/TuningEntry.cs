@@ -60,7 +60,7 @@ internal sealed record TuningEntry(string Rule, long? Until, string? Reason)
     /// <summary>Returns the decision that adds an exception with a key.</summary>
     public AlarmAction ToAction() => new(AlarmVerb.Except)
     {
-        Alarms = [AlarmAction.NoAlarm],
+        Alarms = [ChangeWording.NoAlarm],
         Rule = Rule,
         Key = Key,
         IsExact = IsExact,

@@ -79,7 +79,7 @@ internal sealed class StoreBounds(DomainWorld world, int steps)
         "receipts" or "attestations" or "renewals" or "posts" or "ledger-quotas" or "outages" or "edge-troubles" or "time" => 2 * KiB,
         "time-gaps" => 2 * KiB,
         // Time alone adds nothing to these.
-        "accounts" or "disks" or "token-creators" => 0,
+        "accounts" or "disks" or "token-creators" or "token-requests" => 0,
         "casework" or "holds" or "unlisted-events" or "rule-parts" or "rule-switches" => 0,
         "alarm-cases" or "assets" or "audit" or "custody" or "divergence" or "diversity" or "earlier-rules" or "evidence" or "intel"
             or "fleet" or "people" or "policy" or "retained" or "scans" or "signing" or "tokens" or "topics" or "workspace" => 0,
