@@ -225,6 +225,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             ["version"] = [$"{scans.Version}"],
             ["digest"] = [(await client.GetHistoryAsync(default))!.Last(one => one.Proof is not null).Proof!.Digest],
             ["hash"] = [.. RulePartList.HashesIn((await client.GetRulesAsync(default))!).DefaultIfEmpty(new('0', 64))],
+            [$"{TokenApi.Request.Id}.key"] = [new('0', TokenRequestRecord.HashLength)],
             ["number"] = ["1"],
             ["epoch"] = ["1", $"{domain.Live.Description.Epoch - 1}"],
             ["kind"] = [DecisionKind.Alarms],
