@@ -58,7 +58,8 @@ public sealed class AgreedTenants : IOrderedApplication
     public bool IsStoredWhenEmpty => _all.Length > 0;
 
     /// <inheritdoc />
-    public long? Deadline { get; private set; }
+    /// <remarks>Within a cut, a running core has an older plan than a restored one. The end of the cut makes the next.</remarks>
+    public long? Deadline { get => _inCut.Count > 0 ? null : field; private set; }
 
     /// <summary>Gets the states of all tenants but the default one, by number. A restore can replace them.</summary>
     public IEnumerable<ReplicatedState> States => _all.Select(one => one.State);
@@ -229,14 +230,14 @@ public sealed class AgreedTenants : IOrderedApplication
     private void PlanNextCut(IReadOnlyList<TenantState> called)
     {
         _waiting.Clear();
-        Deadline = null;
+        long? next = null;
         foreach (var tenant in called)
         {
             var wanted = tenant.Applications.OrderedDeadline;
             if (tenant.HasWaitingBatches)
             {
                 _waiting.Add(tenant);
-                Deadline = Earlier(Deadline, wanted);
+                next = Earlier(next, wanted);
             }
             else
             {
@@ -245,7 +246,7 @@ public sealed class AgreedTenants : IOrderedApplication
         }
 
         // A cut before the next tick would not call an idle tenant, so its deadline must not cause one.
-        if (_idleDeadline is { } idle) Deadline = Earlier(Deadline, TickAfter(Math.Max(_time, idle - 1)));
+        Deadline = _idleDeadline is { } idle ? Earlier(next, TickAfter(Math.Max(_time, idle - 1))) : next;
 
         static long TickAfter(long time) => ((time / TickNanoseconds) + 1) * TickNanoseconds;
     }
