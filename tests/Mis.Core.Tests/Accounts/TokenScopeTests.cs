@@ -149,7 +149,9 @@ public sealed class TokenScopeTests
             Assert.True(revisions.Add(_rig.State.Intel.Table.Find("ours")!.Info.Revision));
         }
 
-        Assert.Equal((3, end), _rig.State.Intel.Table.Find("ours")!.Info is var list ? (list.Indicators, list.Expires!.Value) : default);
+        var list = _rig.State.Intel.Table.Find("ours")!.Info;
+        Assert.Equal(3, list.Indicators);
+        Assert.Equal(end, list.Expires);
         Assert.Equal(RejectionCodes.Invalid, _rig.Order(DecisionKind.Intel, soar, Edit("absent", "192.0.2.2")));
     }
 
