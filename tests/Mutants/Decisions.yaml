@@ -154,7 +154,7 @@
   patches:
     - file: src/Replicated/Detection/Correlation.cs
       find: "rules.At(Dialect);\n        _engine"
-      replace: "rules.At(Cep.Dialect.Typed);\n        _engine"
+      replace: "rules.At(Query.Dialect.Typed);\n        _engine"
   test: TypedRuleTests.Rules_get_types_at_the_upgrade
 
 - name: Rules stay untyped after an upgrade

@@ -39,7 +39,7 @@
   patches:
     - file: src/Mis.Edge/Streams/ServedBatches.cs
       find: 'if (coresLag && !_wasPrompt)'
-      replace: 'if (coresLag && IsUrgent)'
+      replace: 'if (coresLag && _wasPrompt)'
   test: SharedEdgeTests.While_the_cores_lag_the_batches_of_busy_tenants_grow_unless_a_sender_waits
 
 - name: Costly rules get any credit (R18)
