@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
 using Massif.Domain;
 
 namespace Massif.Client;
@@ -69,6 +70,10 @@ public sealed record ClientOptions(
 
     /// <summary>Gets the source of the cores' current keys; null to accept only those in <see cref="Replicas"/>.</summary>
     public DomainFollower? Follower { get; init; }
+
+    /// <summary>Gets what runs SQL on the partial rows of several domains on this machine; null to refuse SQL in several.</summary>
+    /// <remarks>It takes the statement, the rows and the most rows to return, and returns the response.</remarks>
+    public Func<string, ReadOnlyMemory<byte>, int, CancellationToken, Task<JsonElement>>? MergeSql { get; init; }
 
     /// <summary>Gets how many replicas must give the same answer, so that at least one of them is correct: f + 1.</summary>
     public int OneCorrect => Faults + 1;

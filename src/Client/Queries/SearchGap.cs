@@ -21,5 +21,15 @@ public sealed record SearchGap(string Sentence, bool IsError)
         return gaps;
     }
 
+    /// <summary>Returns the same for a search in any number of domains. One that is missing is an error.</summary>
+    public static async Task<IReadOnlyList<SearchGap>> FindAsync(
+        DomainSet domains, SearchRequest request, SearchAnswer answer, CancellationToken cancel)
+    {
+        var own = await Task.WhenAll(answer.Domains.Select(async one =>
+            (await FindAsync(one.Domain.Client, request, one.Answer, cancel))
+            .Select(gap => gap with { Sentence = domains.PrefixOf(one.Domain.Name) + gap.Sentence })));
+        return [.. answer.Missing.Select(missing => new SearchGap(missing.Sentence, IsError: true)), .. own.SelectMany(gaps => gaps)];
+    }
+
     private static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
 }

@@ -11,6 +11,9 @@ namespace Massif.Client;
 /// <param name="Needed">How many must give the same answer: f + 1.</param>
 public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, int Silent, int Needed)
 {
+    /// <summary>Gets the domain, if the search had several.</summary>
+    public string? Domain { get; init; }
+
     /// <summary>Gets which events these are, to begin a sentence.</summary>
     public string What { get; init; } = "Events";
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Query;
+using Massif.Query.Results;
 using Massif.Query.Stages;
 using Massif.Query.Tables;
 
@@ -81,13 +82,17 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets why each core was named on an earlier page, if it was. Equality ignores it.</summary>
     internal IReadOnlyList<SearchReply?> Faulted { get; init; } = [];
 
+    /// <summary>Gets where the search stands in each of several domains; empty for a search in one.</summary>
+    internal IReadOnlyList<DomainScope> Domains { get; init; } = [];
+
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
 
     /// <inheritdoc />
     public bool Equals(SearchScope? other) =>
         other is not null && (First, Last) == (other.First, other.Last) && Channels.SequenceEqual(other.Channels)
-        && Equals(Expired, other.Expired);
+        && Equals(Expired, other.Expired)
+        && Domains.Select(one => (one.Name, one.Answer.Scope)).SequenceEqual(other.Domains.Select(one => (one.Name, one.Answer.Scope)));
 
     /// <inheritdoc />
     public override int GetHashCode() => HashCode.Combine(First, Last, Channels.Count);
@@ -290,6 +295,15 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <summary>Gets whether f + 1 cores ended the search at their time limit.</summary>
     public bool IsTimedOut { get; init; }
 
+    /// <summary>Gets the domains that a <c>DomainSet</c> has searched, each with its own scope and cores.</summary>
+    public IReadOnlyList<DomainAnswer> Domains { get; init; } = [];
+
+    /// <summary>Gets the domains that it could not search. <see cref="Json"/> lacks their events.</summary>
+    public IReadOnlyList<MissingDomain> Missing { get; init; } = [];
+
+    /// <summary>Gets what one domain contributes to the result of several, which <see cref="Json"/> then does not have.</summary>
+    internal PartialResult? Share { get; init; }
+
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>
     internal bool IsFinal { get; init; }
 
@@ -313,4 +327,13 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
 
     /// <summary>Gets the IDs of the cores that sent no response at all when asked for their range.</summary>
     internal IReadOnlyList<string> Unresponsive { get; init; } = [];
+
+    /// <summary>Returns the answer for one domain's share of a result.</summary>
+    internal static SearchAnswer Of(PartialResult share, SearchScope scope, IReadOnlyList<ReplicaStatus> replicas) =>
+        new(JsonElement.Parse("{}"), scope, replicas, null) { IsFinal = true, Share = share };
+
+    /// <summary>Returns it with the reasons for its scope, if an earlier search has chosen that.</summary>
+    internal SearchAnswer WithRangesOf(SearchAnswer chooser) => Ranges.Count > 0
+        ? this
+        : this with { Ranges = chooser.Ranges, Silent = chooser.Silent, Unresponsive = chooser.Unresponsive, Began = chooser.Began };
 }

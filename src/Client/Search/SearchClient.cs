@@ -3,17 +3,12 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Query;
-using Massif.Query.Intel;
-using Massif.Query.Stages;
 
 namespace Massif.Client;
 
 /// <summary>Searches the archives of the cores.</summary>
 public static class SearchClient
 {
-    private const string ListsChanged = "the indicator lists have changed; search again";
-    private const string AssetsChanged = "the assets have changed; search again";
-
     /// <summary>Searches in the events that the replicas keep.</summary>
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
@@ -55,7 +50,8 @@ public static class SearchClient
         bool EndsInGap(ulong first) => gaps.Count(own => own.Any(gap => gap.Last + 1 >= first)) >= client.Options.OneCorrect;
     }
 
-    private static async Task<List<KeptSince>> FindLimitsAsync(this VotingClient client, SearchAnswer answer, CancellationToken cancel)
+    /// <summary>Returns which events a search could not read, without the written-off periods.</summary>
+    internal static async Task<List<KeptSince>> FindLimitsAsync(this VotingClient client, SearchAnswer answer, CancellationToken cancel)
     {
         var (scope, kept) = (answer.Scope, new List<KeptSince>());
         if (answer.Json is null) return kept;
@@ -145,86 +141,20 @@ public static class SearchClient
             : null;
     }
 
-    /// <summary>
-    /// Runs a search. One that reads lists or assets names their version, so that a lagging core and a faulty one cannot agree.
-    /// </summary>
     private static async Task<SearchAnswer> AskAsync(
         VotingClient client, SearchRequest original, bool slicesLookups, CancellationToken cancel)
     {
-        var (request, intel, plan) = (original, new IntelClient(client), default(StagePlan));
-        if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", request.StageContext, out plan, out var error))
-        {
-            var isNewer = StagePlan.TryParse(request.Stages ?? "", request.StageContext with { IsExact = true }, out _, out _);
-            return Invalid(isNewer ? Feature.ExactStages.UpgradeMessage("these stages require") : error);
-        }
-
-
-        if (client.Options.ReadsOnlyEvents && plan is not null && (plan.HasLookups || plan.Lookups.Any()))
-            return Invalid(TokenApi.ReadsOnlyEvents);
-        var inFilter = request.Where is { } where && EventFilter.TryParseSearch(where, out var filter, out _) ? filter.Lists : [];
-        List<string> names = [.. plan?.Lookups ?? []];
-        List<string> listed = client.Options is { IsRestricted: false, ReadsOnlyEvents: false }
-            ? [.. inFilter.Union(plan?.Lists ?? []).Except([IndicatorList.Any])]
-            : [];
-        if (names.Count + listed.Count > 0)
-        {
-            var (tables, failure) = await SearchTables.ChooseAsync(client, request, names, listed, cancel);
-            if (failure is not null) return failure;
-            request = request with { Tables = tables };
-            if (plan is not null && !StagePlan.TryParse(request.Stages!, request.StageContext, out plan, out var withColumns))
-                return Invalid(withColumns);
-        }
-
-        if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
-        if (plan is { HasOtherInputs: true } && FindWiderSubsearch(request) is { } wider) return Invalid(wider);
-        var assets = default(AssetsResponse);
-        if (plan is { ReadsAssets: true })
-        {
-            // A core denies a restricted reader both this and the search, whose error says why.
-            assets = await client.QueryAsync(AssetApi.Get, Empty.Value, cancel);
-            request = request with { Assets = assets?.Revision ?? 0 };
-            if (request.Scope?.Assets is { } first && first != request.Assets) return Failed(AssetsChanged);
-        }
-
-        var lists = plan?.Lists.ToList() ?? [];
-        IReadOnlyList<IntelList> known = [];
-        lists.AddRange(inFilter.Except(request.Tables?.Select(table => table.Name) ?? []));
-        if (lists.Count > 0)
-        {
-            if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
-            if (IndicatorList.CheckKnown(lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Invalid(unknown);
-            (request, known) = (request with { Intel = current.Version }, current.Lists);
-            if (request.Scope?.Intel is { } first && first != request.Intel) return Failed(ListsChanged);
-        }
-
-        var lookups = slicesLookups && plan is { HasLookups: true } ? new MergeLookups(client, request, plan, assets, known) : null;
+        var bound = await BoundSearch.BindAsync(client, original, cancel);
+        if (bound.Failure is { } failure) return failure;
+        var (request, lookups) = (bound.Request, slicesLookups ? bound.Lookups : null);
         var answer = await new SearchVote(client.Options, client.Connections) { Lookups = lookups }.AskAsync(request, cancel);
-        var scope = answer.Scope with { Intel = request.Intel, Assets = request.Assets, Tables = request.Tables, Now = request.Now };
-        if (answer.Json is not null || await FindChangeAsync(client, request, answer, cancel) is not { } change)
-            return answer with { Scope = scope };
+        if (answer.Json is not null || await bound.FindChangeAsync(answer, cancel) is not { } change) return bound.WithVersions(answer);
 
         // One request keeps the versions that it began with, so it completes however often they change.
-        var wasSliced = lookups is not null && scope.Plan.HasCuts;
-        var mayHaveShownRows = request.Scope is not null || (plan is { IsStreaming: true } && request.OnProgress is not null);
-        return wasSliced && !mayHaveShownRows ? await AskAsync(client, original, slicesLookups: false, cancel) : Failed(change);
-
-        static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);
-
-        static SearchAnswer Invalid(string error) => Failed(error) with { IsInvalid = true };
-    }
-
-    private static string? FindWiderSubsearch(SearchRequest request) =>
-        StagePlan.Parse(request.Stages!, request.StageContext).FindWiderSubsearch(
-            request.Since is { } since ? SearchMoment.At(since).Now!.Value : long.MinValue,
-            request.Until is { } until ? SearchMoment.At(until).Now!.Value : long.MaxValue);
-
-    /// <summary>Returns the error for a failed search whose tables, lists or assets have changed since; null if none has.</summary>
-    private static async Task<string?> FindChangeAsync(
-        VotingClient client, SearchRequest request, SearchAnswer failed, CancellationToken cancel)
-    {
-        if (!failed.IsInvalid && await SearchTables.HaveChangedAsync(client, request, cancel)) return "a table has changed; search again";
-        if (request.Intel is { } version && (await new IntelClient(client).ListAsync(cancel))?.Version > version) return ListsChanged;
-        if (request.Assets is not { } revision || !failed.Scope.Plan.HasCuts) return null;
-        return (await client.QueryAsync(AssetApi.Get, Empty.Value, cancel))?.Revision > revision ? AssetsChanged : null;
+        var wasSliced = lookups is not null && answer.Scope.Plan.HasCuts;
+        var mayHaveShownRows = request.Scope is not null || (bound.Plan is { IsStreaming: true } && request.OnProgress is not null);
+        return wasSliced && !mayHaveShownRows
+            ? await AskAsync(client, original, slicesLookups: false, cancel)
+            : BoundSearch.Failed(change);
     }
 }

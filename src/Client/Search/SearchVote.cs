@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Query.Results;
 
 namespace Massif.Client;
 
@@ -23,6 +24,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
     /// <summary>Gets what the stages look up; null to run stages with lookups in one piece.</summary>
     public MergeLookups? Lookups { get; init; }
+
+    /// <summary>Gets what returns an empty <see cref="SearchAnswer.Share"/>, to merge the slices into; null for a response.</summary>
+    public Func<PartialResult>? NewShare { get; init; }
 
     /// <summary>Answers a search.</summary>
     public async Task<SearchAnswer> AskAsync(SearchRequest request, CancellationToken cancel)
@@ -128,14 +132,17 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
     private async Task<SearchAnswer> AskAsync(SearchRequest request, SearchScope scope, CancellationToken cancel)
     {
+        if (scope.First > scope.Last && NewShare is not null) return SearchAnswer.Of(NewShare(), scope, []);
         if (scope.First > scope.Last) return await EmptySearch.AnswerAsync(request, scope, Lookups, cancel);
-        if (scope.Plan is not { HasCuts: true } plan) return await AskAllAsync(request, scope, cancel);
+        var plan = scope.Plan;
+        if (!plan.HasCuts && NewShare is null) return await AskAllAsync(request, scope, cancel);
         SearchReply?[] faulted =
             [.. replicas.Select((_, i) => _ranges.ElementAtOrDefault(i)?.Failure ?? scope.Faulted.ElementAtOrDefault(i))];
+        var sliced = new SlicedSearch(options, replicas, request, scope with { Faulted = faulted }, faulted, CurrentScopesAsync);
+        if (NewShare is not null) return await sliced.SearchShareAsync(NewShare, cancel);
         var isWhole = plan.CountSlices(options) == 1; // Nothing is shared, and a response is smaller than the part of a slice.
         var lookups = Lookups is null || isWhole ? null : await Lookups.ReadAsync(plan.IsLong, cancel);
-        return await new SlicedSearch(options, replicas, request, scope with { Faulted = faulted }, faulted, CurrentScopesAsync)
-            .SearchAsync(() => isWhole ? null : SliceResults.For(request, plan, lookups, cancel), cancel);
+        return await sliced.SearchAsync(() => isWhole ? null : SliceResults.For(request, plan, lookups, cancel), cancel);
 
         async Task<IEnumerable<SearchScope>> CurrentScopesAsync() =>
             ScopesOf([.. (await RangesAsync(request, cancel)).Select(one => one.Range).OfType<SearchScope>()]);

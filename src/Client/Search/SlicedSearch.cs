@@ -34,7 +34,7 @@ internal sealed class SlicedSearch(
     private List<Slice> _slices = [];
     private string? _pass;
     private int _passes, _merged, _reported;
-    private bool _hasShownRows;
+    private bool _hasShownRows, _isShare;
     private TimeSpan _nextReport, _nextPreview;
 
     private TimeSpan Now => TimeProvider.System.GetElapsedTime(_began);
@@ -60,6 +60,14 @@ internal sealed class SlicedSearch(
             if (_nextReport > TimeSpan.Zero && !_hasShownRows) request.OnProgress!(new(0, 1, 1, null)); // It starts again.
             return await RunAsync(() => null, cancel); // The cores have more memory, and report the errors of stages.
         }
+    }
+
+    /// <summary>Merges the slices into the domain's share of a result, which has no way to run in one piece.</summary>
+    /// <exception cref="InsufficientMemoryException">A part is too large, or the query has failed in a slice.</exception>
+    public Task<SearchAnswer> SearchShareAsync(Func<PartialResult> create, CancellationToken cancel)
+    {
+        _isShare = true;
+        return RunAsync(create, cancel);
     }
 
     private async Task<SearchAnswer> RunAsync(Func<PartialResult?> create, CancellationToken cancel)
@@ -102,6 +110,7 @@ internal sealed class SlicedSearch(
 
     private async Task<SearchAnswer> FinishAsync(PartialResult result, CancellationToken cancel)
     {
+        if (_isShare) return SearchAnswer.Of(result, _scope, States());
         var json = result is SqlParts parts ? JsonElement.Parse(await MergeOnCoresAsync(parts, null, cancel)) : SliceResults.ToJson(result);
         return new(json, _scope, States(), null) { IsFinal = true };
     }
@@ -120,7 +129,7 @@ internal sealed class SlicedSearch(
         var (first, last) = (rest.First, Math.Min(rest.Last, _result?.LastPosition ?? ulong.MaxValue));
         foreach (var own in rest.Channels.Values) first = Math.Min(first, own);
         first = Math.Max(first, _result?.FirstPosition ?? 0);
-        _slices = _result is null ? [new(first, last)] : _scope.Plan.Cut(first, last, options);
+        _slices = _result is null || !_scope.Plan.HasCuts ? [new(first, last)] : _scope.Plan.Cut(first, last, options);
         if (!IsNewestFirst) _slices.Reverse();
     }
 

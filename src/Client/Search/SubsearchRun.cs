@@ -59,6 +59,9 @@ internal sealed class SubsearchRun(
         if (answer.Read() is not { Rows: [var row] } table)
             return answer with { Json = null, Error = ErrorAbout(query, $"failed: {answer.Error ?? "invalid response"}") };
 
+        if (answer.Missing is [var missing, ..])
+            return answer with { Json = null, Error = ErrorAbout(query, $"is incomplete. {missing.Sentence.TrimEnd('.')}") };
+
         var total = row.GetProperty("total").GetDecimal();
         if (total > MaxValues)
         {
@@ -112,17 +115,7 @@ internal sealed class SubsearchRun(
     /// <summary>Adds what only the subsearches have learned: why the scope was chosen, and which cores were outvoted.</summary>
     private SearchAnswer WithFindings(SearchAnswer answer)
     {
-        if (answer.Ranges.Count == 0 && _answers.FindLast(inner => inner.Ranges.Count > 0) is { } chooser)
-        {
-            answer = answer with
-            {
-                Ranges = chooser.Ranges,
-                Silent = chooser.Silent,
-                Unresponsive = chooser.Unresponsive,
-                Began = chooser.Began,
-            };
-        }
-
+        if (_answers.FindLast(inner => inner.Ranges.Count > 0) is { } chooser) answer = answer.WithRangesOf(chooser);
         var outvoted = _answers.SelectMany(inner => inner.Replicas).Where(core => core.State == ReplicaState.Differs).ToList();
         return answer with { Replicas = [.. answer.Replicas.Select(core => outvoted.Find(other => other.Id == core.Id) ?? core)] };
     }

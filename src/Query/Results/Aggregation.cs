@@ -14,9 +14,15 @@ namespace Massif.Query.Results;
 public sealed class Aggregation(TopValues? values, bool hasIntervals, Action? reserveMemory = null) : PartialResult
 {
     private Histogram? _histogram = values is null ? new(null, reserveMemory) : null;
+    private byte[] _pass = [];
+
+    /// <inheritdoc />
+    public override ReadOnlySpan<byte> FirstPass => _pass;
 
     /// <summary>Gets whether it has too many values for a part. That never ends, and is the same for any order of the events.</summary>
     public bool OutgrowsPart => values is { OutgrowsPart: true };
+
+    private bool IsShare { get; init; }
 
     /// <summary>Counts events in the interval that starts at a time.</summary>
     public void AddEvents(long time, long count) => _histogram?.AddEvents(time, count);
@@ -39,15 +45,26 @@ public sealed class Aggregation(TopValues? values, bool hasIntervals, Action? re
     /// <inheritdoc />
     public override byte[]? NextPass()
     {
-        if (_histogram is not null) return null;
+        if (_histogram is not null || IsShare) return null;
         var (pass, buckets) = (new ArrayBufferWriter<byte>(), values!.SelectBuckets());
         if (buckets is null && !hasIntervals) return null;
         pass.WriteFlag(buckets is not null);
         if (buckets is not null) buckets.ForEach(bucket => pass.WriteVariable((ulong)bucket));
         else values.Top.ForEach(value => pass.WriteBytes(value.Bytes));
         BeginPass(pass.WrittenSpan);
-        return pass.WrittenSpan.ToArray();
+        return _pass = pass.WrittenSpan.ToArray();
     }
+
+    /// <inheritdoc />
+    public override PartialResult ShareOf(DomainMark domain)
+    {
+        var share = new Aggregation(values?.NewEmpty(), hasIntervals) { IsShare = true, _pass = _pass };
+        if (_pass is not []) share.BeginPass(_pass);
+        return share;
+    }
+
+    /// <inheritdoc />
+    public override void Add(PartialResult share, DomainMark domain) => Merge(((Aggregation)share).ToPart());
 
     /// <summary>Begins the pass that <see cref="NextPass"/> returned.</summary>
     /// <exception cref="FormatException">It is invalid.</exception>

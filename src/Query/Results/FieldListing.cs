@@ -10,10 +10,15 @@ namespace Massif.Query.Results;
 /// <param name="sample">The number of the newest events that count; null for all.</param>
 public sealed class FieldListing(int top, int? sample) : PartialResult
 {
-    private readonly FieldCensus _census = new(isSliced: true);
-    private bool _isFindingSample = sample is not null;
+    private readonly Dictionary<DomainMark, FeedPlace> _beforeSamples = []; // Each domain has a sample of its own.
+    private FieldCensus _census = new(isSliced: true);
+    private byte[] _firstPass = [];
+    private bool _isFindingSample = sample is not null, _isShare, _isLaterPass;
     private int _sampled;
     private FeedPlace? _beforeSample;
+
+    /// <inheritdoc />
+    public override ReadOnlySpan<byte> FirstPass => _firstPass;
 
     /// <inheritdoc />
     public override bool MayEndEarly => _isFindingSample;
@@ -68,17 +73,41 @@ public sealed class FieldListing(int top, int? sample) : PartialResult
     /// <inheritdoc />
     public override byte[]? NextPass()
     {
-        if (!_isFindingSample && !_census.NeedsAnotherPass()) return null;
-        _isFindingSample = false;
-        var pass = new ArrayBufferWriter<byte>();
-        pass.WriteFlag(_beforeSample is not null);
-        if (_beforeSample is { } place) Write(pass, place);
-        _census.WritePass(pass);
-        return pass.WrittenSpan.ToArray();
+        if (!_isFindingSample && (_isShare || !_census.NeedsAnotherPass())) return null;
+        (_isFindingSample, _isLaterPass) = (false, true);
+        return PassAfter(_beforeSample);
     }
 
     /// <inheritdoc />
-    public override void Write(Utf8JsonWriter json, Func<bool> isFull) => _census.Write(json, top, isSample: _beforeSample is not null);
+    public override PartialResult ShareOf(DomainMark domain)
+    {
+        if (!_isLaterPass) return new FieldListing(top, sample) { _isShare = true };
+        var pass = PassAfter(_beforeSamples.TryGetValue(domain, out var place) ? place : null);
+        var (census, before) = BeginPass(pass);
+        return new FieldListing(top, sample: null) { _isShare = true, _firstPass = pass, _census = census, _beforeSample = before };
+    }
+
+    /// <inheritdoc />
+    public override void Add(PartialResult share, DomainMark domain)
+    {
+        var own = (FieldListing)share;
+        _isFindingSample = false;
+        _census.Merge(own._census.ToPart());
+        if (own._beforeSample is { } place) _beforeSamples[domain] = place;
+    }
+
+    /// <inheritdoc />
+    public override void Write(Utf8JsonWriter json, Func<bool> isFull) =>
+        _census.Write(json, top, isSample: _beforeSample is not null || _beforeSamples.Count > 0);
+
+    private byte[] PassAfter(FeedPlace? beforeSample)
+    {
+        var pass = new ArrayBufferWriter<byte>();
+        pass.WriteFlag(beforeSample is not null);
+        if (beforeSample is { } place) Write(pass, place);
+        _census.WritePass(pass);
+        return pass.WrittenSpan.ToArray();
+    }
 
     private static void Write(IBufferWriter<byte> destination, FeedPlace place)
     {

@@ -44,6 +44,14 @@ public abstract class PartialResult
     /// <summary>Ends a pass over all slices. Returns what they must count in the next one; null if the result is ready.</summary>
     public virtual byte[]? NextPass() => null;
 
+    /// <summary>Returns an empty result for the slices of one domain, which ends with the current pass and has no preview.</summary>
+    /// <remarks>A domain can start again, or fail, so its slices are kept apart until all are confirmed.</remarks>
+    public virtual PartialResult ShareOf(DomainMark domain) => throw new NotSupportedException();
+
+    /// <summary>Adds a result of <see cref="ShareOf"/> that has all its slices.</summary>
+    /// <exception cref="SearchException">The result exceeds a limit.</exception>
+    public virtual void Add(PartialResult share, DomainMark domain) => throw new NotSupportedException();
+
     /// <summary>Returns a result with the first events or rows, which no later slice changes; null if the order allows none.</summary>
     public virtual PartialResult? Preview() => null;
 

@@ -60,6 +60,15 @@ public sealed class SortedEvents : PartialResult
     public override void Merge(ReadOnlySpan<byte> part) => FoundEvent.Read(part, Add);
 
     /// <inheritdoc />
+    public override PartialResult ShareOf(DomainMark domain) => new SortedEvents(_limit, _isDescending);
+
+    /// <inheritdoc />
+    public override void Add(PartialResult share, DomainMark domain)
+    {
+        foreach (var (place, json, key) in ((SortedEvents)share).ToList()) Add(new(domain.Move(place), domain.AddTo(json), key));
+    }
+
+    /// <inheritdoc />
     public override void Write(Utf8JsonWriter json, Func<bool> isFull)
     {
         var (events, written) = (ToList(), 0);

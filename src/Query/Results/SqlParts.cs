@@ -12,6 +12,8 @@ public sealed class SqlParts : PartialResult
     /// <summary>The size of the rows in a merge: those of a full part, and one more.</summary>
     public const int MaxMergeBytes = 2 * MaxRowBytes;
 
+    private const int MaxBytesOfDomains = 16 * MaxRowBytes;
+
     private ArrayBufferWriter<byte> _rows = new();
     private int _count, _enough;
 
@@ -44,6 +46,17 @@ public sealed class SqlParts : PartialResult
         _count += reader.ReadInt32();
         _enough = reader.ReadInt32();
         _rows.Write(reader.ReadBytes());
+    }
+
+    /// <inheritdoc />
+    public override PartialResult ShareOf(DomainMark domain) => new SqlParts();
+
+    /// <inheritdoc />
+    /// <exception cref="InsufficientMemoryException">The rows of all domains are too many to keep.</exception>
+    public override void Add(PartialResult share, DomainMark domain)
+    {
+        _rows.Write(((SqlParts)share).Rows.Span);
+        if (_rows.WrittenCount > MaxBytesOfDomains) throw new InsufficientMemoryException();
     }
 
     /// <summary>Replaces the rows by the part into which the cores have combined them.</summary>

@@ -18,6 +18,9 @@ public sealed class StageTable(StagePlan plan, int limit, string? from, Action<l
     /// <summary>Gets whether the cores know that pass.</summary>
     public bool MayAbridge { get; init; }
 
+    /// <summary>Gets the most rows that each domain contributes to the page; null for as many as it can have.</summary>
+    public int? ShareLimit { get; init; }
+
     /// <inheritdoc />
     public override ReadOnlySpan<byte> FirstPass => MayAbridge ? AbridgingPass : [];
 
@@ -34,7 +37,28 @@ public sealed class StageTable(StagePlan plan, int limit, string? from, Action<l
     public override TimeBounds WantedTimes => _run.FollowingTime is { } time ? new(time, long.MaxValue) : TimeBounds.All;
 
     /// <inheritdoc />
-    public override long? PreviewSince => plan.IsStreaming ? _run.EarliestTime : null;
+    public override long? PreviewSince => HasPreview ? _run.EarliestTime : null;
+
+    private bool IsShare { get; init; }
+
+    private bool HasPreview => plan.IsStreaming && !IsShare;
+
+    /// <summary>Returns the cursor that means in one domain what another means in the merged result.</summary>
+    /// <exception cref="StageException">The cursor is invalid.</exception>
+    public string? CursorIn(DomainMark domain)
+    {
+        if (from is null || plan.Scope.Phases is not []) return null; // Only the merge reads it.
+        var row = plan.Scope.Order.RowOf(from, plan.Scope.Slots);
+        StageRow.Move(row, -domain.Offset);
+        return plan.Scope.Order.CursorOf(row);
+    }
+
+    /// <inheritdoc />
+    public override PartialResult ShareOf(DomainMark domain) =>
+        new StageTable(plan, ShareLimit ?? limit, CursorIn(domain), pace) { MayAbridge = MayAbridge, IsShare = true };
+
+    /// <inheritdoc />
+    public override void Add(PartialResult share, DomainMark domain) => _run.Merge(((StageTable)share)._run.ToPart(), domain);
 
     /// <inheritdoc />
     /// <exception cref="InsufficientMemoryException">A count may be exact, so the search has to run in one piece.</exception>
@@ -47,12 +71,12 @@ public sealed class StageTable(StagePlan plan, int limit, string? from, Action<l
 
     /// <inheritdoc />
     /// <exception cref="InsufficientMemoryException">A count may be exact, so the search has to run in one piece.</exception>
-    public override byte[]? NextPass() => _undecidedParts > 0 ? throw new InsufficientMemoryException() : null;
+    public override byte[]? NextPass() => !IsShare && _run.IsUndecided ? throw new InsufficientMemoryException() : null;
 
     /// <inheritdoc />
     public override PartialResult? Preview()
     {
-        if (!plan.IsStreaming) return null;
+        if (!HasPreview) return null;
         var copy = new StageTable(plan, limit, from, pace);
         copy.Merge(_run.ToPart());
         return copy;

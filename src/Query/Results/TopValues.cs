@@ -47,6 +47,8 @@ public sealed class TopValues(int limit, bool mayEstimate, bool isAddress = fals
         json.WriteEndObject();
     }
 
+    internal TopValues NewEmpty() => new(limit, mayEstimate);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Add(ReadOnlySpan<byte> value, long count)
     {
@@ -97,7 +99,7 @@ public sealed class TopValues(int limit, bool mayEstimate, bool isAddress = fals
 
     internal void Merge(ref BinaryFormReader reader)
     {
-        _isAddress = reader.ReadFlag();
+        _isAddress |= reader.ReadFlag(); // The share of a domain without events has no part that sets it.
         if (reader.ReadFlag()) UseSketch().Merge(ref reader);
         while (!reader.AtEnd) Add(reader.ReadBytes(), (long)reader.ReadVariable());
         CheckSize();

@@ -70,6 +70,13 @@ public sealed class StagePlan
     /// <summary>Gets whether its rows begin as events, rather than as those of a table.</summary>
     public bool ReadsEvents => Scope.ReadsEvents;
 
+    /// <summary>Gets whether it and its subsearches group their events first, so that their order cannot matter.</summary>
+    public bool GroupsFirst => Scope.AllSubsearches.Select(one => one.Scope).Prepend(Scope)
+        .All(scope => !scope.ReadsEvents || (scope.Phases is [var first, ..] && first.Create(0) is GroupedRows));
+
+    /// <summary>Gets whether one of its subsearches reads events.</summary>
+    public bool SubsearchReadsEvents => Scope.Subsearches.Exists(one => one.ReadsEvents);
+
     internal StageScope Scope { get; }
 
     /// <summary>Returns the events to scan for the filter of the main query and for the subsearches; null for all.</summary>

@@ -189,11 +189,14 @@ public sealed class StageRun
     }
 
     /// <summary>Adds the part of a run with the same arguments and other events.</summary>
+    /// <param name="part">The part.</param>
+    /// <param name="domain">The domain of its events, if the run merges those of several.</param>
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
-    public void Merge(ReadOnlySpan<byte> part)
+    public void Merge(ReadOnlySpan<byte> part, DomainMark? domain = null)
     {
         var reader = new BinaryFormReader(part);
-        foreach (var (_, run) in _inner) run.Merge(reader.ReadBytes());
+        _collector.MergedDomain = domain;
+        foreach (var (_, run) in _inner) run.Merge(reader.ReadBytes(), domain);
         foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
         for (var i = 0; i < _newestOmissions.Length; i++) NoteOmission(i, reader.ReadVariable());
         _collector.Merge(ref reader);

@@ -22,7 +22,7 @@ internal abstract class AllRows(RowOrder order, int[] keySlots) : RowCollector
 
     public override void Merge(ref BinaryFormReader reader)
     {
-        while (!reader.AtEnd) Keep(ReadSlots(ref reader));
+        while (!reader.AtEnd) Keep(ReadMerged(ref reader));
     }
 
     public override bool Drain(StageRow row, Action next)

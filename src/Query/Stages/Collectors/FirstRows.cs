@@ -30,14 +30,14 @@ internal sealed class FirstRows(RowOrder order, int count) : RowCollector
 
     public override void Merge(ref BinaryFormReader reader)
     {
-        if (ReadSlots(ref reader) is [_, ..] following && Wants(following))
+        if (ReadMerged(ref reader) is [_, ..] following && Wants(following))
         {
             while (_weights.TryPeek(out _, out var last) && order.Compare(last, following) > 0) Weight -= _weights.Dequeue();
             Following = following;
         }
 
         while (!reader.AtEnd)
-            if (ReadSlots(ref reader) is var slots && Wants(slots)) Keep(slots);
+            if (ReadMerged(ref reader) is var slots && Wants(slots)) Keep(slots);
     }
 
     public override bool Drain(StageRow row, Action next)

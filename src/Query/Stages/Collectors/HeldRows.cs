@@ -26,7 +26,7 @@ internal sealed class HeldRows(RowOrder? order) : RowCollector
 
     public override void Merge(ref BinaryFormReader reader)
     {
-        while (!reader.AtEnd) Keep(ReadSlots(ref reader));
+        while (!reader.AtEnd) Keep(ReadMerged(ref reader));
     }
 
     public override bool Drain(StageRow row, Action next)

@@ -18,6 +18,9 @@ internal abstract class RowCollector
     public virtual string Advice => "about a million groups with a count. " +
         "Narrow the search, group by fields with fewer values, count those with dc(), or keep fewer fields";
 
+    /// <summary>Gets or sets the domain whose rows <see cref="Merge"/> reads; null unless there are several.</summary>
+    public DomainMark? MergedDomain { get; set; }
+
     /// <summary>Takes a row. Returns the copy that it keeps, if any.</summary>
     public abstract FieldValue[]? Add(StageRow row);
 
@@ -50,6 +53,17 @@ internal abstract class RowCollector
     {
         var slots = new FieldValue[reader.ReadCount(1)];
         foreach (ref var value in slots.AsSpan()) value = FieldValue.Read(ref reader);
+        return slots;
+    }
+
+    /// <summary>Reads a row for <see cref="Merge"/>, and marks it with its domain.</summary>
+    protected FieldValue[] ReadMerged(ref BinaryFormReader reader)
+    {
+        var slots = ReadSlots(ref reader);
+        if (MergedDomain is not { } domain || slots is []) return slots;
+        StageRow.Move(slots, domain.Offset);
+        if (slots[StageRow.EventSlot] is { EventJson: [_, ..] json, Integer: var size })
+            slots[StageRow.EventSlot] = FieldValue.OfEvent(size, domain.AddTo(json));
         return slots;
     }
 

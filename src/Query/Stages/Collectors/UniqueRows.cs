@@ -23,7 +23,7 @@ internal sealed class UniqueRows(RowOrder order, int[] keySlots) : RowCollector
 
     public override void Merge(ref BinaryFormReader reader)
     {
-        while (!reader.AtEnd) Add(ReadSlots(ref reader), reader.ReadInt64());
+        while (!reader.AtEnd) Add(ReadMerged(ref reader), reader.ReadInt64());
     }
 
     public override bool Drain(StageRow row, Action next)

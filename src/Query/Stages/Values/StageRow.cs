@@ -37,6 +37,12 @@ internal sealed class StageRow(int slots, int omissions)
     /// <summary>Gets a description of the error of each column that was estimated.</summary>
     public SortedDictionary<string, string> Estimates { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Adds to the place of a row that is in the order of event times.</summary>
+    public static void Move(FieldValue[] row, long offset)
+    {
+        if (row[IndexSlot].Type == FieldType.Time) row[IndexSlot] = FieldValue.OfTime(row[IndexSlot].Integer + offset);
+    }
+
     /// <summary>Counts an omission, and returns null.</summary>
     public FieldValue Omit(int reason)
     {
