@@ -13,6 +13,9 @@ namespace Massif.WebConsole;
 /// <param name="SignIn">The key with which the browser of one person signs in; null for a team.</param>
 public sealed record ConsoleOptions(ClientOptions Client, IPEndPoint Listen, SignInKey? SignIn)
 {
+    /// <summary>Gets the further domains of the console, each with its own client, key and directory.</summary>
+    public IReadOnlyList<ConsoleOptions> OtherDomains { get; init; } = [];
+
     /// <summary>Gets the settings for a team; null for one person.</summary>
     public TeamOptions? Team { get; init; }
 

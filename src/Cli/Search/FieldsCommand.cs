@@ -30,7 +30,7 @@ internal static class FieldsCommand
             "those come from a sample and have no counts.")
         {
             where, since, until, times.Clock, times.Zone, top, sample, json, new TenantOption(),
-            OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
+            DomainLocation.CreateRepeatedOption(), OperatorAccess.TimeoutOption(),
         };
         command.SetAction((parse, cancel) =>
         {
@@ -64,8 +64,9 @@ internal static class FieldsCommand
 
     private static async Task<int> RunAsync(ParseResult parse, UserQuery query, SearchRequest request, bool json, CancellationToken cancel)
     {
-        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
-        var (warnings, output, error) = (new SearchWarnings(parse, client), PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
+        using var domains = await OperatorAccess.ConnectAllAsync(parse, cancel);
+        var warnings = new SearchWarnings(parse, domains.Set);
+        var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
         var answer = await warnings.SearchAsync(request, cancel);
         if (answer is not { Json: { } result } || answer.Read() is not { Fields: { } fields, Notes: { } notes })
         {
@@ -73,8 +74,8 @@ internal static class FieldsCommand
             return ExitCodes.Failed;
         }
 
-        if (fields.Count == 0) await error.WriteLineAsync("No matching events.");
-        else if (!json) Print(parse, fields);
+        if (fields.Count == 0 && !warnings.IsIncomplete) await error.WriteLineAsync("No matching events.");
+        else if (fields.Count > 0 && !json) Print(parse, fields);
         foreach (var one in result.GetProperty("fields").EnumerateArray().Where(_ => json))
             await output.WriteLineAsync(Output.Json(parse, one.GetRawText()));
         foreach (var note in notes) await error.WriteLineAsync($"Note: {Output.Printable(note.Text)}");

@@ -13,10 +13,10 @@ internal sealed class ProgressLine(TextWriter error)
     private string _progress = "";
     private bool _isShown;
 
-    public async Task<SearchAnswer> SearchAsync(VotingClient client, SearchRequest request, CancellationToken cancel)
+    public async Task<SearchAnswer> SearchAsync(DomainSet domains, SearchRequest request, CancellationToken cancel)
     {
-        if (Console.IsErrorRedirected) return await client.SearchAsync(request, cancel);
-        var search = client.SearchAsync(request with { OnProgress = progress => Update(progress, request.OnProgress) }, cancel);
+        if (Console.IsErrorRedirected) return await domains.SearchAsync(request, cancel);
+        var search = domains.SearchAsync(request with { OnProgress = progress => Update(progress, request.OnProgress) }, cancel);
         while (await Task.WhenAny(search, Task.Delay(Interval, CancellationToken.None)) != search) Draw(isShown: true);
         Draw(isShown: false);
         return await search;

@@ -53,7 +53,7 @@ internal static class SearchCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object per line." };
         var csv = new Option<bool>("--csv") { Description = "Print CSV with a header row." };
         var parquet = new Option<string?>("--parquet") { Description = "Write the results to a Parquet file.", HelpName = "FILE" };
-        var domain = OperatorAccess.DomainOption();
+        var domain = DomainLocation.CreateRepeatedOption();
         var timeout = OperatorAccess.TimeoutOption();
         var command = new Command(
             "search",
@@ -62,7 +62,7 @@ internal static class SearchCommand
             "consensus. Warnings on standard error report terms that look like mistyped fields, and results that are truncated or " +
             "may be incomplete.\n\n" +
             "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 cores returned the same result, or " +
-            "too few responded for part of the time range. Matches from the rest of the range are still printed.")
+            "too few responded for one domain or part of the time range. The other matches are still printed.")
         {
             where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, new TenantOption(allowsAll: true),
             domain, timeout,
@@ -100,6 +100,7 @@ internal static class SearchCommand
             "massif search \"user.name:(root OR admin) source.port:[1 TO 1023]\"",
             "massif search segfault --count",
             "massif search \"198.51.100.77 | stats count() by massif.tenant\" --tenant all",
+            "massif search \"198.51.100.77 | stats count() by massif.domain\" --domain eu --domain us",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
             "massif search \"process.name:api | stats p99(labels.took_ms) by labels.route\"",
             "massif search \"user.name:deploy | sort @timestamp\" --since yesterday --timezone Europe/Berlin",

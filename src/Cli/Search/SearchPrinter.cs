@@ -25,7 +25,7 @@ internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, UserQuer
 }
 
 /// <summary>Runs a search and prints it.</summary>
-internal sealed class SearchPrinter(ParseResult parse, VotingClient client, SearchRequest request, int? limit, SearchForm form)
+internal sealed class SearchPrinter(ParseResult parse, DomainSet domains, SearchRequest request, int? limit, SearchForm form)
 {
     private const int LimitDefault = 100;
     private const int PageMax = 10_000;
@@ -49,16 +49,19 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     public static async Task<int> RunAsync(
         ParseResult parse, SearchRequest request, int? limit, SearchForm form, CancellationToken cancel)
     {
-        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        if (TenantOption.IsAll(parse) && DomainLocation.AllOf(parse).Count > 1)
+            throw Failure.Invalid("--tenant all works in one domain. For several domains, name one tenant.");
+        using var domains = await OperatorAccess.ConnectAllAsync(parse, cancel);
         request = request with { SubsearchColumns = form.Query.SubsearchColumns };
         if (form.Query.Plan is { } plan) request = request with { Kind = SearchKind.Table, Stages = plan.Text };
-        return await new SearchPrinter(parse, client, request, limit, form).RunAsync(cancel);
+        return await new SearchPrinter(parse, domains.Set, request, limit, form).RunAsync(cancel);
     }
 
     private async Task<int> RunAsync(CancellationToken cancel)
     {
-        if (TenantOption.IsAll(parse)) await BeginAllAsync(cancel);
-        else _tenants[client.Options.Tenant] = new(parse, client);
+        var client = domains.Domains[0].Client;
+        if (TenantOption.IsAll(parse)) await BeginAllAsync(client, cancel);
+        else _tenants[client.Options.Tenant] = new(parse, domains);
         if (WiderRange.For(request.Where, request.Since, request.Until, TimeProvider.System.GetUtcNow()) is { } wider)
             await Error.WriteLineAsync($"Warning: {wider.WarningWithOptions}");
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
@@ -75,6 +78,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
         foreach (var warnings in Warnings) warnings.Print();
         foreach (var kept in Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
+        foreach (var missing in Warnings.SelectMany(one => one.Missing).Where(_ => form.Json)) await Text.WriteLineAsync(JsonOf(missing));
         // The search has succeeded, so standard output has nothing but its result.
         foreach (var loss in Limits.Where(_ => form.Json).Select(kept => kept.Loss).OfType<HistoryLoss>())
             await Error.WriteLineAsync($$"""{"written_off":{{ApiJson.Write(loss)}}}""");
@@ -86,11 +90,15 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         var gap = new JsonObject { ["before"] = kept.Time?.UtcDateTime, ["have"] = kept.Have, ["silent"] = kept.Silent };
         gap["needed"] = kept.Needed;
         if (kept.Channel is not null) gap["channel"] = kept.Channel;
+        if (kept.Domain is not null) gap["domain"] = kept.Domain;
         return new JsonObject { ["incomplete"] = gap }.ToJsonString();
     }
 
+    private static string JsonOf(MissingDomain missing) =>
+        new JsonObject { ["incomplete"] = new JsonObject { ["domain"] = missing.Name, ["error"] = missing.Error } }.ToJsonString();
+
     /// <summary>Prepares a search in each tenant that the key may read.</summary>
-    private async Task BeginAllAsync(CancellationToken cancel)
+    private async Task BeginAllAsync(VotingClient client, CancellationToken cancel)
     {
         if (request.Where?.Contains(TenantField.Name, StringComparison.Ordinal) is true)
             throw Failure.Invalid($"Only stages can use {TenantField.Name}. To search one tenant, use --tenant NAME.");

@@ -15,6 +15,9 @@ internal static class DomainLocation
     /// <summary>The description of the option.</summary>
     public const string Help = $"The domain directory, or a copy of its clients/operator. Default: ${Variable}, or the current directory.";
 
+    /// <summary>The description for a command that takes several.</summary>
+    public const string RepeatedHelp = "A domain directory. Repeatable.";
+
     /// <summary>Gets the directory that the variable names; null if it is unset or empty.</summary>
     public static string? FromEnvironment => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } value ? value : null;
 
@@ -26,7 +29,13 @@ internal static class DomainLocation
         DefaultValueFactory = result => FromOption(result) ?? FromEnvironment ?? ".",
     };
 
-    /// <summary>Returns the directory for a command that has the option.</summary>
+    /// <summary>Creates the option for a command that takes several domains.</summary>
+    public static Option<string[]> CreateRepeatedOption() => new(OptionName) { Description = RepeatedHelp, HelpName = "DIR" };
+
+    /// <summary>Returns all directories for a command that has the option.</summary>
+    public static IReadOnlyList<string> AllOf(ParseResult parse) => AllFromOption(parse.CommandResult) is [_, ..] all ? all : [Of(parse)];
+
+    /// <summary>Returns the directory for a command that has the option; of several, the first.</summary>
     public static string Of(ParseResult parse) => FromOption(parse.CommandResult) ?? FromEnvironment ?? ".";
 
     /// <summary>Returns the domain directory for its own clients/operator, and any other directory unchanged.</summary>
@@ -46,16 +55,18 @@ internal static class DomainLocation
     public static string SourceOf(string directory, ParseResult parse) =>
         FromOption(parse.CommandResult) is null && directory == FromEnvironment ? Variable : OptionName;
 
+    private static string? FromOption(SymbolResult? result) => AllFromOption(result).FirstOrDefault();
+
     // In "rules add --domain DIR sigma ...", the option belongs to the parent command. It still overrides the variable.
-    private static string? FromOption(SymbolResult? result)
+    private static string[] AllFromOption(SymbolResult? result)
     {
         for (; result is not null; result = result.Parent)
         {
             if (result is CommandResult command && command.Command.Options.FirstOrDefault(option => option.Name == OptionName) is { } domain
-                && command.GetResult(domain) is { Implicit: false, Tokens: [.., var token] })
-                return token.Value;
+                && command.GetResult(domain) is { Implicit: false, Tokens: [_, ..] tokens })
+                return [.. tokens.Select(token => token.Value)];
         }
 
-        return null;
+        return [];
     }
 }

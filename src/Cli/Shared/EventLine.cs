@@ -32,6 +32,7 @@ internal static class EventLine
                 : "-";
         var time = FoundTimes.Of(fields).On(clock) is [_, ..] known ? Output.Printable(known) : "-";
         var origin = $"{InZone(time, zone)} {Text("event.id").Split('/')[0]} {Marked("host.name")}";
+        if (fields.TryGetProperty(DomainField.Name, out _)) origin = $"{Text(DomainField.Name)} {origin}";
         if (Text("event.dataset") == ProbeFinding.Dataset)
         {
             var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";

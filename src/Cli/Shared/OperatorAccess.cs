@@ -5,6 +5,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Admin;
+using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
@@ -94,9 +95,10 @@ internal static class OperatorAccess
         {
             Follower = new(domain, certificate) { Remember = files.Follow, RememberCopy = files.FollowCopy },
             IsRestricted = domain.AllOperators().Any(one => one.Id == id && one.Channels.Count > 0),
+            MergeSql = SqlMerge.RunAsync,
             OnSlow = note =>
             {
-                if (Interlocked.Exchange(ref slow, 1) == 0) parse.InvocationConfiguration.Error.WriteLine(note);
+                if (Interlocked.Exchange(ref slow, 1) == 0) parse.InvocationConfiguration.Error.WriteLine(PrefixOf(domain, parse) + note);
             },
         };
         return true;
@@ -107,19 +109,63 @@ internal static class OperatorAccess
     public static async Task<VotingClient> ConnectAsync(ParseResult parse, CancellationToken cancel)
     {
         if (!TryOpen(DomainLocation.Of(parse), parse, out var options)) throw Failure.Invalid();
+        return new(await PrepareAsync(parse, DomainLocation.Of(parse), options, cancel));
+    }
+
+    /// <summary>Does the same for each <c>--domain</c>. It fails if two have one name.</summary>
+    public static async Task<ConnectedDomains> ConnectAllAsync(ParseResult parse, CancellationToken cancel)
+    {
+        var opened = DomainLocation.AllOf(parse)
+            .Select(path => (Path: path, Options: TryOpen(path, parse, out var options) ? options : throw Failure.Invalid())).ToList();
+        RequireDistinct(opened.Select(one => (one.Path, one.Options.Follower!.Current)));
+        var all = await Task.WhenAll(opened.Select(one => PrepareOneAsync(one.Path, one.Options)));
+        return new([.. all.Select(options => new NamedDomain(options.Follower!.Current.Name, new(options)))]);
+
+        async Task<ClientOptions> PrepareOneAsync(string path, ClientOptions options)
+        {
+            try
+            {
+                return await PrepareAsync(parse, path, options, cancel);
+            }
+            catch (OperationException failure) when (opened.Count > 1)
+            {
+                var prefix = PrefixOf(options.Follower!.Current, parse);
+                throw new OperationException(failure.Kind, [.. failure.Lines.Select(line => prefix + line)]);
+            }
+        }
+    }
+
+    /// <summary>Opens each <c>--domain</c> without asking the cores. It fails if two have one name.</summary>
+    public static IReadOnlyList<DomainSession> OpenSessions(ParseResult parse)
+    {
+        var sessions = DomainLocation.AllOf(parse).Select(path => OpenSession(parse, path) ?? throw Failure.Invalid()).ToList();
+        RequireDistinct(sessions.Select(session => (session.Home, session.Domain)));
+        return sessions;
+    }
+
+    private static void RequireDistinct(IEnumerable<(string, DomainDescription)> domains)
+    {
+        if (DomainSet.FindConflict(domains) is { } conflict) throw Failure.Invalid(conflict);
+    }
+
+    private static string PrefixOf(DomainDescription domain, ParseResult parse) =>
+        DomainLocation.AllOf(parse).Count > 1 ? $"Domain {domain.Name}: " : "";
+
+    private static async Task<ClientOptions> PrepareAsync(ParseResult parse, string path, ClientOptions options, CancellationToken cancel)
+    {
         if (options.Follower?.Current is { } domain
             && (domain.HasWardens || domain.FindTenant(options.Tenant) is null || TenantOption.IsAll(parse)
                 || (domain.FeatureLevel < FeatureLevels.Floor && !RunsBelowFloor(parse))))
         {
-            using var session = new DomainSession(new CommandTerminal(parse), DomainLocation.Of(parse), options, domain);
+            using var session = new DomainSession(new CommandTerminal(parse), path, options, domain);
             await CatchUpAsync(parse, session, cancel);
             options = session.Client;
         }
 
         var timeout = parse.CommandResult.Command.Options.OfType<Option<int?>>().FirstOrDefault(option => option.Name == "--timeout");
-        if (timeout is null || parse.GetValue(timeout) is not { } seconds) return new(options);
+        if (timeout is null || parse.GetValue(timeout) is not { } seconds) return options;
         var limit = TimeSpan.FromSeconds(seconds);
-        return new(options with { Timeout = limit, LongestTimeout = limit, SearchWaitsForAll = true });
+        return options with { Timeout = limit, LongestTimeout = limit, SearchWaitsForAll = true };
     }
 
     /// <summary>Opens a directory and updates it to the domain's current epoch. If it is invalid, that fails with the given kind.</summary>
