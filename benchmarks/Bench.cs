@@ -51,6 +51,7 @@ public static class Bench
         ($"{Scale}-keys", KeysBenchmark.RunAsync),
         ($"{Scale}-archive", ArchiveScaleBenchmark.RunAsync),
         ($"{Scale}-late", LateEventsBenchmark.RunAsync),
+        (DomainsBenchmark.Name, DomainsBenchmark.RunAsync),
         (Soak, SoakBenchmark.RunAsync),
         (AgedBenchmark.Name, AgedBenchmark.RunAsync),
         (GrowthBenchmark.Name, GrowthBenchmark.RunAsync),

@@ -23,8 +23,8 @@ internal static class BenchCommand
         "broadcast-4", "broadcast-7", "whole-way", "whole-way-3-paths", "delivered", "delivered-zstd", "faults", "relay-faults",
         "paths", "coder", "urgent", "forwarding", "broker", "everyday", "archive", "intel", "dashboard", "race",
         "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
-        "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "scale-late", "soak", "aged",
-        "growth", "queries", "slices", "history", "processors", "tenants", "scale",
+        "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "scale-late", "scale-domains",
+        "soak", "aged", "growth", "queries", "slices", "history", "processors", "tenants", "scale",
     ];
 
     /// <summary>Gets the values of <c>--peer</c>.</summary>

@@ -12,8 +12,8 @@ public sealed class BenchArgumentTests
         "broadcast-4, broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, relay-faults, paths, coder, urgent, " +
         "forwarding, broker, everyday, archive, intel, dashboard, race, exposure, evidence, backfill, restore, ledger, " +
         "correlate, patterns, processes, members, members-edge, scale-edges, " +
-        "scale-cores, scale-connections, scale-keys, scale-archive, scale-late, soak, aged, growth, queries, slices, history, " +
-        "processors, tenants, scale.")]
+        "scale-cores, scale-connections, scale-keys, scale-archive, scale-late, scale-domains, soak, aged, growth, queries, slices, " +
+        "history, processors, tenants, scale.")]
     [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
