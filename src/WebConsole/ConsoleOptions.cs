@@ -63,4 +63,16 @@ public sealed record ConsoleOptions(ClientOptions Client, IPEndPoint Listen, Sig
 
     /// <summary>Gets the clock for accounts, sessions and pages.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Gets the tenants that the console shows, the provider's own first; none unless there are several.</summary>
+    internal string[] Tenants
+    {
+        get
+        {
+            if (Client is not { Tenant: DomainTenant.DefaultName, IsRestricted: false }) return [];
+            var all = (Key?.Domain ?? Domain)?.PresentTenants() ?? [];
+            var others = all.Where(one => !one.IsDefault).Select(one => one.Name).Order(StringComparer.Ordinal).ToList();
+            return others.Count > 0 ? [DomainTenant.DefaultName, .. others] : [];
+        }
+    }
 }

@@ -27,7 +27,8 @@ internal static class ConsolePages
     /// <param name="options">The settings, with the description as it holds in the tenant.</param>
     /// <param name="home">The directory with the proposals; null for none.</param>
     /// <param name="tenants">The tenants between which the provider's users choose.</param>
-    public static WebApplicationBuilder CreateBuilder(ConsoleOptions options, string? home, IReadOnlyList<string> tenants)
+    /// <param name="root">The path of the pages.</param>
+    public static WebApplicationBuilder CreateBuilder(ConsoleOptions options, string? home, IReadOnlyList<string> tenants, SiteRoot root)
     {
         // Without files, arguments and variables of the environment: nothing but the options decides what the console does.
         var builder = WebApplication.CreateEmptyBuilder(new() { ApplicationName = typeof(ConsolePages).Assembly.GetName().Name });
@@ -44,7 +45,10 @@ internal static class ConsolePages
         {
             Proposals = proposals,
             AllTenants = tenants,
+            HasOtherDomains = root.FirstOfSeveral is not null,
+            IsOfOtherDomain = root.Domain is not null,
         });
+        builder.Services.AddSingleton(root).AddScoped<UserDomains>();
         return builder;
     }
 

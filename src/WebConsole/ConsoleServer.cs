@@ -46,15 +46,22 @@ public sealed class ConsoleServer : IAsyncDisposable
     /// <summary>Gets the parts of the console, for tests.</summary>
     internal IServiceProvider Services => _app.Services;
 
+    /// <summary>Gets the names of the domains that have got other members or keys since the start.</summary>
+    public IEnumerable<string> ChangedDomains => Epochs.Where(one => one.Ended.IsCompleted).Select(one => one.Domain);
+
+    private IEnumerable<(string Domain, Task Ended)> Epochs => Services.GetServices<OtherDomain>()
+        .Select(one => (one.Shown.Name, one.EpochEnded))
+        .Prepend((Services.GetRequiredService<VotingClient>().Options.Domain, Services.GetRequiredService<EpochWatch>().Ended));
+
     /// <summary>
-    /// Waits until the domain has got other members or keys. The console has to be started again then, with the new description; open
+    /// Waits until a domain has got other members or keys. The console has to be started again then, with the new description; open
     /// pages load again by themselves. That never happens if the options have no description.
     /// </summary>
     /// <returns>False if the console has stopped instead, because of an error that its log names.</returns>
     public async Task<bool> EpochEndsAsync(CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _app.Lifetime.ApplicationStopping);
-        var epoch = _app.Services.GetRequiredService<EpochWatch>().Ended;
+        var epoch = Task.WhenAny(Epochs.Select(one => one.Ended));
         if (await Task.WhenAny(epoch, Task.Delay(Timeout.Infinite, end.Token)) == epoch) return true;
         cancel.ThrowIfCancellationRequested();
         return false;
@@ -132,17 +139,17 @@ public sealed class ConsoleServer : IAsyncDisposable
 
     private static WebApplication Build(ConsoleOptions options)
     {
-        var tenants = TenantsOf(options);
-        var builder = ConsolePages.CreateBuilder(options, options.Team?.Directory ?? options.Home, tenants);
+        var home = options.Team?.Directory ?? options.Home;
+        var builder = ConsolePages.CreateBuilder(options, home, options.Tenants, DomainServices.RootOf(options));
         Listen(builder, options);
         AddServices(builder.Services, options);
-        AddTenants(builder.Services, options, tenants);
+        DomainServices.Add(builder.Services, options);
 
         var app = builder.Build();
         app.UseMiddleware<Gate>();
         app.Map(Gate.ApiPath, api => api.Run(app.Services.GetRequiredService<ApiServer>().ServeAsync));
         if (options.Team?.OpenId is not null) app.UseAuthentication(); // After the gate; by itself it would come first.
-        var router = new TenantRouter(app.Services.GetRequiredService<TenantSites>(), options.Client.Tenant, tenants);
+        var router = new TenantRouter(app.Services.GetRequiredService<TenantSites>(), app.Services.GetRequiredService<ConsoleDomains>());
         app.Use(next => context => router.RouteAsync(context, next));
         McpRoute.Map(app);
         ConsolePages.Map(app);
@@ -151,23 +158,6 @@ public sealed class ConsoleServer : IAsyncDisposable
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
         if (options.Team is { } team) TeamServices.Map(app, team);
         return app;
-    }
-
-    /// <summary>Returns the tenants that the console shows, the provider's own first; none unless there are several.</summary>
-    private static string[] TenantsOf(ConsoleOptions options)
-    {
-        if (options.Client is not { Tenant: DomainTenant.DefaultName, IsRestricted: false }) return [];
-        var all = (options.Key?.Domain ?? options.Domain)?.PresentTenants() ?? [];
-        var others = all.Where(one => !one.IsDefault).Select(one => one.Name).Order(StringComparer.Ordinal).ToList();
-        return others.Count > 0 ? [DomainTenant.DefaultName, .. others] : [];
-    }
-
-    private static void AddTenants(IServiceCollection services, ConsoleOptions options, IReadOnlyList<string> tenants)
-    {
-        services.AddSingleton(new SiteRoot(DomainTenant.DefaultName));
-        services.AddSingleton(provider => new TenantSites(new TenantPages(provider, options, tenants).StartAsync, options.Time));
-        services.AddHostedService(provider => provider.GetRequiredService<TenantSites>());
-        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<TenantQueue>(provider, tenants));
     }
 
     private static void AddServices(IServiceCollection services, ConsoleOptions options)

@@ -10,33 +10,41 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Massif.WebConsole;
 
-/// <summary>Builds the pages of a tenant on the provider's console. They share only what is passed to them here.</summary>
-/// <param name="console">The services of the provider's console.</param>
+/// <summary>Builds the pages of a tenant or of another domain. They share only what is passed to them here.</summary>
+/// <param name="console">The services of the console.</param>
 /// <param name="options">Its settings.</param>
-/// <param name="tenants">The names of all tenants.</param>
-internal sealed class TenantPages(IServiceProvider console, ConsoleOptions options, IReadOnlyList<string> tenants)
+internal sealed class TenantPages(IServiceProvider console, ConsoleOptions options)
 {
     /// <summary>Starts the pages of a tenant that the domain has.</summary>
-    public Task<TenantSite> StartAsync(string tenant)
+    public Task<TenantSite> StartAsync(SiteName site)
     {
-        var own = OptionsFor(tenant);
-        var home = options.Team is { } team ? TeamUsers.DirectoryOf(team.Directory, tenant) : options.Home;
-        var builder = ConsolePages.CreateBuilder(own, home, tenants);
+        var (domain, tenant) = (console.GetRequiredService<ConsoleDomains>().Find(site.Domain)!, site.Tenant);
+        var other = console.GetServices<OtherDomain>().FirstOrDefault(one => one.Shown == domain);
+        var whole = other?.Options ?? options;
+        var isWhole = tenant == whole.Client.Tenant;
+        var own = isWhole ? whole : OptionsFor(whole, tenant);
+        var home = whole.Team is not { } team ? whole.Home : isWhole ? team.Directory : TeamUsers.DirectoryOf(team.Directory, tenant);
+        var builder = ConsolePages.CreateBuilder(own, home, domain.Tenants, domain.RootOf(tenant));
         var services = builder.Services;
-        var client = console.GetRequiredService<VotingClient>().In(tenant);
+        var client = domain.Cores.In(tenant);
         services.AddSingleton(client);
-        services.AddSingleton(new SiteRoot(tenant));
-        var liveSlots = console.GetRequiredService<LiveStreams>().ProviderSlots;
+        var liveSlots = other?.LiveSlots ?? console.GetRequiredService<LiveStreams>().ProviderSlots;
         services.AddSingleton(_ => new LiveStreams(client) { ProviderSlots = liveSlots });
         // It only fills the queue. The provider's console submits the records.
-        var records = console.GetRequiredService<AuditQueue>();
+        var records = other?.Records ?? console.GetRequiredService<AuditQueue>();
         services.AddSingleton(_ => new ConsoleAudit(records, client, own.Key, null, own.Time, own.Log));
         Share<IDataProtectionProvider>();
+        Share<ConsoleDomains>();
         Share<OpenPages>();
         Share<TestRuns>();
         if (options.Team is null)
         {
             services.AddSingleton<CurrentUser>(new KeyOwner(own.Key));
+        }
+        else if (other is not null)
+        {
+            // No accounts or links: an administrator of that domain must not be able to take over an account of the first.
+            services.AddScoped(domain.UserOf);
         }
         else
         {
@@ -57,7 +65,7 @@ internal sealed class TenantPages(IServiceProvider console, ConsoleOptions optio
     }
 
     // The pages get the description that the tenant's own keys get, so none of them can name another tenant or its nodes.
-    private ConsoleOptions OptionsFor(string tenant)
+    private static ConsoleOptions OptionsFor(ConsoleOptions options, string tenant)
     {
         var domain = options.Key?.Domain ?? options.Domain!;
         var copy = TenantCopy.Of(domain, domain.FindTenant(tenant)!);

@@ -17,13 +17,13 @@ public sealed class TestReplicas : IAsyncDisposable
     private readonly EventArchive? _archive;
     private bool _isNewest;
 
-    private TestReplicas(CoreApiLimits limits, EventArchive? archive, int alarmsKept)
+    private TestReplicas(CoreApiLimits limits, EventArchive? archive, int alarmsKept, string name)
     {
-        (_limits, _archive) = (limits, archive);
+        (_limits, _archive, Domain) = (limits, archive, new(name));
         Replicas = [.. Enumerable.Range(1, 4).Select(i => new FakeReplica($"core{i}", alarmsKept))];
     }
 
-    public ApiDomain Domain { get; } = new();
+    public ApiDomain Domain { get; }
 
     public FakeReplica[] Replicas { get; }
 
@@ -40,9 +40,10 @@ public sealed class TestReplicas : IAsyncDisposable
 
     /// <summary>Starts them. All answer searches from the same archive, if there is one.</summary>
     public static async Task<TestReplicas> StartAsync(
-        CoreApiLimits? limits = null, EventArchive? archive = null, int alarmsKept = AlarmStore.CapacityDefault, bool isNewest = false)
+        CoreApiLimits? limits = null, EventArchive? archive = null, int alarmsKept = AlarmStore.CapacityDefault, bool isNewest = false,
+        string name = "test")
     {
-        var all = new TestReplicas(limits ?? PatientLimits.Value, archive, alarmsKept) { _isNewest = isNewest };
+        var all = new TestReplicas(limits ?? PatientLimits.Value, archive, alarmsKept, name) { _isNewest = isNewest };
         for (var i = 0; i < 4; i++) await all.StartAsync(i, port: 0);
         all.Options = new(
             all.Domain.Name,

@@ -27,9 +27,9 @@ public sealed class TenantSitesTests
         await open;
         await ((IHostedLifecycleService)sites).StoppedAsync(default);
 
-        Task<TenantSite> StartAsync(string tenant)
+        Task<TenantSite> StartAsync(SiteName site)
         {
-            started.Add(tenant);
+            started.Add(site.Tenant);
             var builder = WebApplication.CreateEmptyBuilder(new());
             builder.Services.AddSingleton<IHostLifetime, Hosting.NoSignals>();
             return TenantSite.StartAsync(
@@ -39,7 +39,7 @@ public sealed class TenantSitesTests
         async Task<int> RequestAsync(string tenant, string path)
         {
             var context = new DefaultHttpContext { Request = { Path = path } };
-            await sites.ServeAsync(tenant, context);
+            await sites.ServeAsync(new("eu", tenant), context);
             return context.Response.StatusCode;
         }
     }
@@ -48,7 +48,7 @@ public sealed class TenantSitesTests
     public void A_flood_in_a_tenant_has_a_bounded_part_of_the_queue()
     {
         var part = QueuePart.Of(
-            [.. Enumerable.Range(0, 250)], i => new("acme", $"/alarms/{i}", "", default, 1, default, "", default));
+            [.. Enumerable.Range(0, 250)], i => new(new("eu", "acme", new("acme")), $"/alarms/{i}", "", default, 1, default, "", default));
         Assert.Equal((100, "/alarms/0", 150), (part.Rows.Count, part.Rows[0].Page, part.Omitted));
     }
 }

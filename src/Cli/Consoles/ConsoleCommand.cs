@@ -15,14 +15,13 @@ internal static class ConsoleCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, listen, team) = (OperatorAccess.DomainOption(), Listen(), Settings(required: false));
+        var (domain, listen, team) = (DomainLocation.CreateRepeatedOption(), Listen(), Settings(required: false));
         var tenant = new TenantOption();
         var command = new Command(
             "console",
-            "Serve the web console. The console shows the domain's status, alarms, events, and changes. The command prints a sign-in " +
-            "address; anyone who has that address can act with the operator's permissions. Ctrl-C stops the console and ends its " +
-            "sessions. With --config, it runs a team console, which has user accounts and roles and can accept connections from other " +
-            "machines.")
+            "Serve the web console. The command prints a sign-in address; anyone who has that address can act with the operator's " +
+            "permissions. Ctrl-C stops the console and ends its sessions. With --config, it runs a team console, which has user " +
+            "accounts and roles and can accept connections from other machines.")
         {
             domain, listen, team, tenant, Link(),
         };
@@ -31,16 +30,17 @@ internal static class ConsoleCommand
             if (result.GetResult(team) is null) return;
             if (result.GetResult(tenant) is not null) result.AddError("With -c, the key of the console decides the tenant.");
             if (result.GetResult(listen) is { Implicit: false } || result.GetResult(domain) is { Implicit: false })
-                result.AddError("With -c, the address comes from the file and the domain from its directory: omit the other options.");
+                result.AddError("With -c, the address comes from the file, as do any further domains: omit the other options.");
         });
         command.SetAction((parse, cancel) =>
         {
             if (parse.GetValue(team) is not { } file)
-                return ConsoleRun.ForOneAsync(parse, parse.GetValue(domain)!, IPEndPoint.Parse(parse.GetValue(listen)!), cancel);
+                return ConsoleRun.ForOneAsync(parse, IPEndPoint.Parse(parse.GetValue(listen)!), cancel);
             return ConsoleRun.ForTeamAsync(parse, file, cancel);
         });
         return command.WithExamples(
             "massif console  # serve the domain in the current directory",
+            "massif console --domain eu --domain us  # one search and one queue",
             "massif console --listen 127.0.0.1:0  # listen on any free port",
             "massif console -c clients/console1/console.yaml  # run a team console created with: massif domain add console console1");
     }

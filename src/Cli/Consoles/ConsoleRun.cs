@@ -11,29 +11,25 @@ using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;
 
-/// <summary>A web console that runs until it is stopped. When the domain gets other members, it starts again by itself.</summary>
-internal sealed class ConsoleRun
+/// <summary>A web console that runs until it is stopped. When a domain gets other members, it starts again by itself.</summary>
+internal sealed class ConsoleRun(ParseResult parse, IEnumerable<DomainSession> sessions, Func<ClientOptions, ConsoleOptions> create)
+    : IDisposable
 {
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
-    private readonly ParseResult _parse;
-    private readonly DomainSession _session;
-    private readonly Func<DomainSession, ConsoleOptions> _options;
-    private readonly AuditQueue _audit = new(TimeProvider.System); // It outlives the restart for a new epoch.
+    private readonly List<ServedDomain> _domains = [.. sessions.Select(session => new ServedDomain(session))];
 
-    private ConsoleRun(ParseResult parse, DomainSession session, Func<DomainSession, ConsoleOptions> options) =>
-        (_parse, _session, _options) = (parse, session, options);
+    private DomainSession First => _domains[0].Session;
 
     private Action<Uri>? Started { get; init; }
 
-    private TextWriter Error => _parse.InvocationConfiguration.Error;
+    private TextWriter Error => parse.InvocationConfiguration.Error;
 
-    /// <summary>Runs a console for one person, who has the operator's key.</summary>
-    public static async Task<int> ForOneAsync(ParseResult parse, string directory, IPEndPoint listen, CancellationToken cancel)
+    /// <summary>Runs a console for one person, who has an operator's key in each domain.</summary>
+    public static async Task<int> ForOneAsync(ParseResult parse, IPEndPoint listen, CancellationToken cancel)
     {
-        if (OperatorAccess.OpenSession(parse, directory) is not { } session) return ExitCodes.Usage;
-        using var key = session.FindKey();
         var signIn = SignInKey.Create();
-        return await new ConsoleRun(parse, session, now => new(now.Client, listen, signIn) { Key = KeyOf(now, key) }).RunAsync(cancel);
+        using var run = new ConsoleRun(parse, OperatorAccess.OpenSessions(parse), client => new(client, listen, signIn));
+        return await run.RunAsync(cancel);
     }
 
     /// <summary>Runs a personal console inside another command, and reports its sign-in address once it listens.</summary>
@@ -42,10 +38,9 @@ internal sealed class ConsoleRun
     {
         if (OperatorAccess.OpenSession(parse, directory) is not { } session) return;
         session.IsReadOnly = true; // "massif domain add" updates the same directory at the moment when the console sees the new epoch.
-        using var key = session.FindKey();
         var signIn = SignInKey.Create();
-        await new ConsoleRun(parse, session, now => new(now.Client, listen, signIn) { Key = KeyOf(now, key) }) { Started = started }
-            .RunAsync(cancel);
+        using var run = new ConsoleRun(parse, [session], client => new(client, listen, signIn)) { Started = started };
+        await run.RunAsync(cancel);
     }
 
     /// <summary>Runs a console for a team.</summary>
@@ -53,65 +48,84 @@ internal sealed class ConsoleRun
     {
         var (settings, errors) = TeamSettings.Load(file);
         if (Report.Errors(errors, parse) is { } code) return code;
-        if (OperatorAccess.OpenSession(parse, Path.GetDirectoryName(Path.GetFullPath(file))!) is not { } session) return ExitCodes.Usage;
-        using var key = session.FindKey();
-        if (KeyOf(session, key) is not { Role: OperatorRole.Console })
+        var sessions = new List<DomainSession>();
+        foreach (var home in settings!.Domains.Prepend(Path.GetDirectoryName(Path.GetFullPath(file))!))
         {
-            session.Say("The key in this directory belongs to no console of the domain. Add one: massif domain add console console1");
-            return ExitCodes.Usage;
+            if (OperatorAccess.OpenSession(parse, home) is not { } session) return ExitCodes.Usage;
+            sessions.Add(session);
         }
 
-        return await new ConsoleRun(
-            parse, session, now => new(now.Client, settings!.Listen, null) { Key = KeyOf(now, key), Team = settings.ToOptions() })
-            .RunAsync(cancel);
+        using var run = new ConsoleRun(parse, sessions, client => new(client, settings.Listen, null) { Team = settings.ToOptions() });
+        if (run.FindTeamError() is not { } error) return await run.RunAsync(cancel);
+        sessions[0].Say(error);
+        return ExitCodes.Usage;
     }
 
-    private static SigningKey? KeyOf(DomainSession session, NSec.Cryptography.Key? key) =>
-        key is not null && session.Domain.AllOperators().FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } owner
-            ? new(session.View!, owner.Id, key)
+    public void Dispose() => _domains.ForEach(domain => domain.Dispose());
+
+    private string? FindTeamError()
+    {
+        if (DomainSet.FindConflict(_domains.Select(one => (one.Session.Home, one.Session.Domain))) is { } conflict) return conflict;
+        if (_domains.Find(one => one.Key is not { Role: OperatorRole.Console }) is { Session: var wrong })
+        {
+            var (directory, domain) = wrong == First ? ("this directory", "") : (wrong.Home, $" {wrong.Domain.Name}");
+            return $"The key in {directory} belongs to no console of the domain{domain}. Add one: massif domain add console console1";
+        }
+
+        // Otherwise a tenant's user would get the rights of a namesake in another tenant.
+        return _domains.Find(one => one.Session.Tenant != First.Tenant) is { Session: var other }
+            ? $"The key in {other.Home} is for the tenant {other.Tenant} of {other.Domain.Name}, and this console is for {First.Tenant}."
             : null;
+    }
+
+    private ConsoleOptions OptionsFor(int? port)
+    {
+        var options = create(First.Client);
+        options = options with
+        {
+            Listen = new(options.Listen.Address, port ?? options.Listen.Port),
+            CheckOutputs = (text, found) => OutputConfig.Validate("outputs", text, found),
+            Log = line => Error.WriteLine(Output.Printable(line)),
+        };
+        var others = _domains.Skip(1).Select(domain => domain.Describe(options with { Team = null }));
+        return _domains[0].Describe(options) with { OtherDomains = [.. others] };
+    }
+
+    // Only those that have changed: another may hang.
+    private async Task<bool> CatchUpAsync(ConsoleServer console, CancellationToken cancel)
+    {
+        var changed = _domains.Where(one => console.ChangedDomains.Contains(one.Session.Client.Domain));
+        return (await Task.WhenAll(changed.Select(one => one.Session.CatchUpAsync(cancel)))).Contains(true);
+    }
 
     private async Task<int> RunAsync(CancellationToken cancel)
     {
         var errors = new ConfigErrors();
-        AssetFile.LoadIn(_session.Home, errors);
-        Report.Errors(errors.Items, _parse); // A mistake there must not keep people from their alarms.
+        foreach (var domain in _domains) AssetFile.LoadIn(domain.Session.Home, errors);
+        Report.Errors(errors.Items, parse); // A mistake there must not keep people from their alarms.
         try
         {
-            if (_session.Domain.HasWardens || _session.Domain.FindTenant(_session.Tenant) is null || _session.FloorError is not null)
-                await _session.CatchUpAsync(cancel);
-            _session.WarnIfOverdue();
+            await Task.WhenAll(_domains.Select(domain => domain.PrepareAsync(cancel)));
+            if (_domains.Count > 1 && _domains.Find(one => one.LacksTenant) is { Session: var lacking })
+                throw Failure.Invalid($"The domain {lacking.Domain.Name} has no tenant {lacking.Tenant}.");
             int? port = null;
             var isGreeted = false;
             while (true)
             {
-                var options = _options(_session);
-                options = options with
-                {
-                    Client = options.Client with { OnSlow = null },
-                    Listen = new(options.Listen.Address, port ?? options.Listen.Port),
-                    Domain = _session.View,
-                    FloorError = _session.FloorError,
-                    Audit = _audit,
-                    Home = _session.Home,
-                    CheckOutputs = (text, found) => OutputConfig.Validate("outputs", text, found),
-                    Assets = _session.Tenant == DomainTenant.DefaultName ? Path.Combine(_session.Home, AssetFile.Name) : null,
-                    OwnRules = KnownRules.OrOwn(_session.Directory, null),
-                    Log = line => Error.WriteLine(Output.Printable(line)),
-                };
+                var options = OptionsFor(port);
                 await using var console = await ConsoleServer.StartAsync(options, cancel);
                 if (port is null) await AnnounceAsync(console, options.Team);
                 port = console.Address.Port;
                 if (options.FloorError is { } floor)
                 {
                     await Error.WriteLineAsync(floor);
-                    while (_session.FloorError is not null)
-                        if (!await _session.CatchUpAsync(cancel)) await Task.Delay(Again, cancel);
+                    while (First.FloorError is not null)
+                        if (!await First.CatchUpAsync(cancel)) await Task.Delay(Again, cancel);
                     continue;
                 }
 
                 if (!isGreeted && await console.GreetAsync(cancel) is { } todo)
-                    await _parse.InvocationConfiguration.Output.WriteLineAsync(todo);
+                    await parse.InvocationConfiguration.Output.WriteLineAsync(todo);
                 isGreeted = true;
                 if (!await console.EpochEndsAsync(cancel))
                 {
@@ -119,7 +133,7 @@ internal sealed class ConsoleRun
                     return ExitCodes.Failed;
                 }
 
-                while (!await _session.CatchUpAsync(cancel)) await Task.Delay(Again, cancel);
+                while (!await CatchUpAsync(console, cancel)) await Task.Delay(Again, cancel);
             }
         }
         catch (IOException taken) when (taken.InnerException is not null)
@@ -134,7 +148,8 @@ internal sealed class ConsoleRun
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
-            if (_audit.WaitingBytes > 0) await Error.WriteLineAsync("WARNING: the cores have not confirmed the last audit records.");
+            if (_domains.Exists(domain => domain.Audit.WaitingBytes > 0))
+                await Error.WriteLineAsync("WARNING: the cores have not confirmed the last audit records.");
             return ExitCodes.Ok; // Ctrl-C is the normal way to end this command.
         }
     }
@@ -142,7 +157,7 @@ internal sealed class ConsoleRun
     private async Task AnnounceAsync(ConsoleServer console, TeamOptions? team)
     {
         Started?.Invoke(console.SignInAddress);
-        var output = _parse.InvocationConfiguration.Output;
+        var output = parse.InvocationConfiguration.Output;
         await output.WriteLineAsync($"Console: {console.SignInAddress}");
         if (team?.Certificate is { IsOwn: true } own)
         {

@@ -38,6 +38,12 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     /// <summary>Gets the tenants that the user can choose; none for a tenant's user or a restricted one.</summary>
     public IReadOnlyList<string> Tenants => CurrentUser.TenantOf(user.Name) is null && user.Channels is null ? AllTenants : [];
 
+    /// <summary>Gets whether these are the pages at the root of a console with several domains.</summary>
+    public bool HasOtherDomains { private get; init; }
+
+    /// <summary>Gets whether the pages belong to a domain other than the one that has the console's accounts.</summary>
+    public bool IsOfOtherDomain { private get; init; }
+
     /// <summary>Gets where proposals wait; null in a console that makes none.</summary>
     public ProposalFolder? Proposals { get; init; }
 
@@ -55,11 +61,12 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     /// <summary>The same for a text that the user has edited. The error has a line for each mistake in it.</summary>
     public Task<string?> TryTextAsync(Func<OperationContext, Task> operation) => TryAsync(operation, ErrorWording.ForText);
 
-    /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain or all tenants.</summary>
+    /// <summary>Returns whether the page at a path is left out, because it concerns more than this tenant or domain.</summary>
     public bool Hides(string path) => path switch
     {
         "/ledger" or "/topics" => ShownTenant is not null,
-        "/all/alarms" or "/all/incidents" => ShownTenant is not null || Tenants.Count == 0,
+        "/all/alarms" or "/all/incidents" => !HasOtherDomains && (IsOfOtherDomain || ShownTenant is not null || Tenants.Count == 0),
+        "/users" or "/account" => IsOfOtherDomain,
         _ => false,
     };
 

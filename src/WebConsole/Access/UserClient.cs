@@ -29,6 +29,9 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
         var some => $"massif.channel in ({string.Join(", ", some.Select(name => $"\"{name}\""))})",
     };
 
+    /// <summary>Gets this domain as a part of a search over several.</summary>
+    internal NamedDomain Named => new(client.Options.Domain, Cores) { Narrow = Limited };
+
     /// <inheritdoc cref="SearchClient.HasExactStagesAsync"/>
     public Task<bool> HasExactStagesAsync(CancellationToken cancel) => Cores.HasExactStagesAsync(cancel);
 
@@ -60,7 +63,7 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {
-        var narrowed = request with { Where = Narrow(request.Where), SubsearchLimit = Limit };
+        var narrowed = Limited(request);
         return Task.Run(() => Cores.SearchAsync(narrowed, cancel), cancel);
     }
 
@@ -103,4 +106,6 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
 
     /// <summary>Returns whether all events of an alarm are in some channels.</summary>
     public static bool IsIn(AlarmInfo alarm, IReadOnlyList<string> channels) => alarm.Channels.All(channels.Contains);
+
+    private SearchRequest Limited(SearchRequest request) => request with { Where = Narrow(request.Where), SubsearchLimit = Limit };
 }

@@ -83,15 +83,22 @@ function pivots(value) {
   const page = location.pathname.slice(root.length);
   const columns = page.startsWith("/search") && new URLSearchParams(location.search).get("columns");
   const own = document.querySelector("[data-own]") && { own: "show" };
-  const link = (path, query) => `${root}${path}?${new URLSearchParams({ ...query, ...timeOf(value), ...own })}`;
-  const search = where => link("/search", { where, ...(columns && { columns }) });
+  const link = (path, query, site = root) => `${site}${path}?${new URLSearchParams({ ...query, ...timeOf(value), ...own })}`;
+  const domains = document.querySelector("[data-domains]")?.dataset.domains;
+  const search = where => link("/search", { where, ...(columns && { columns }), ...(domains && { domains }) });
   const entries = ["/search", "/live"].includes(page)
     ? [entry("Include", narrowed(condition)), entry("Exclude", narrowed(`not ${condition}`)), entry("Search only this", search(condition))]
     : [entry("Search only this", search(condition)), entry("Search all except this", search(`not ${condition}`))];
   const group = value.closest("[data-events]")?.dataset.events;
   if (group) entries.unshift(entry("Events of this row", group));
   const kind = entityKinds[field];
-  return kind ? [...entries, entry(`Open ${kind} page`, link(`/entities/${kind}`, { value: text }))] : entries;
+  // An entity page belongs to one domain: in a search over others, to that of the value's event.
+  const site = value.closest("tr, aside")?.querySelector("[data-site]")?.dataset.site
+    ?? (document.querySelector("[data-other-domains]") ? undefined : root);
+  if (!kind || site === undefined) return entries;
+  const entity = entry(`Open ${kind} page`, link(`/entities/${kind}`, { value: text }, site));
+  if (site !== root) entity.target = "_top";
+  return [...entries, entity];
 }
 
 function entry(text, action) {

@@ -27,6 +27,9 @@ public sealed class EventFields(string json)
     /// <summary>Gets the id of the event.</summary>
     public string Id => this["event.id"] ?? "";
 
+    /// <summary>Gets the name of its domain, in a search over several. IDs are unique only within a domain.</summary>
+    public string? Domain => this[Client.DomainField.Name];
+
     /// <summary>Gets the edge that received it.</summary>
     public string Edge => Id.Split('/')[0];
 

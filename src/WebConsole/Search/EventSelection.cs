@@ -25,6 +25,9 @@ public sealed class EventSelection
 
     internal SearchSpan Span { get; }
 
+    /// <inheritdoc cref="SearchedDomains.Parameter"/>
+    internal string? Domains { get; init; }
+
     internal bool AsksForOwn { get; }
 
     /// <summary>Gets whether Massif's own events are included.</summary>
@@ -35,6 +38,9 @@ public sealed class EventSelection
 
     /// <summary>Gets the end of a URL that keeps <see cref="HasOwn"/>.</summary>
     internal string OwnParameter => HasOwn ? $"&own={OwnEvents.Show}" : "";
+
+    /// <summary>Gets the end of a URL that keeps <see cref="Domains"/>.</summary>
+    internal string DomainsParameter => Domains is null ? "" : $"&{SiteRoot.DomainsParameter}={Domains}";
 
     /// <summary>Returns another condition with the same choice of Massif's own events.</summary>
     internal string? Visible(string? condition) => HasOwn ? condition : OwnEvents.Hide(condition);
@@ -47,5 +53,5 @@ public sealed class EventSelection
 
     /// <summary>Returns the URL of the search for these events, or for those in a part of the range that meet a condition.</summary>
     internal string Link(string? also = null, SearchSpan? part = null, string? stages = null) =>
-        SearchLink.In($"{Conditions.And(_typed.Value, also)} {stages}".Trim(), part ?? Span) + OwnParameter;
+        SearchLink.In($"{Conditions.And(_typed.Value, also)} {stages}".Trim(), part ?? Span) + OwnParameter + DomainsParameter;
 }

@@ -15,6 +15,11 @@ namespace Massif.WebConsole.SignIn;
 public sealed record TeamSettings(
     IPEndPoint Listen, string Directory, string? HostName, ServerCertificate? Certificate, OpenIdProvider? OpenId)
 {
+    private const int MaxOtherDomains = 100;
+
+    /// <summary>Gets the directories with the console's keys in other domains.</summary>
+    public IReadOnlyList<string> Domains { get; private init; } = [];
+
     private bool IsAny => Listen.Address.Equals(IPAddress.Any) || Listen.Address.Equals(IPAddress.IPv6Any);
 
     /// <summary>Reads and checks the file and its certificate. The settings are null exactly when there are errors.</summary>
@@ -29,7 +34,10 @@ public sealed record TeamSettings(
             Path.GetFullPath(map.Text("data", "data"), home),
             map.Value("host_name", HostNameIn, "a host name", required: false),
             CertificateIn(map, home),
-            map.Map("openid", required: false) is { } section ? OpenIdIn(section, home) : null);
+            map.Map("openid", required: false) is { } section ? OpenIdIn(section, home) : null)
+        {
+            Domains = DomainsIn(map, home),
+        };
         map.End();
         return (errors.None ? settings : null, errors.Items);
     }
@@ -67,6 +75,20 @@ public sealed record TeamSettings(
             else map.Error("certificate", $"cannot be used with this key: {wrong.Message.TrimEnd('.')}");
             return null;
         }
+    }
+
+    private static List<string> DomainsIn(YamlMap map, string home)
+    {
+        var directories = new List<string>();
+        foreach (var item in map.List("domains", 0, MaxOtherDomains))
+        {
+            if (item is YamlScalar { Text: [_, ..] path } && System.IO.Directory.Exists(Path.Combine(home, path)))
+                directories.Add(Path.GetFullPath(path, home));
+            else
+                map.Error(item, "is not a directory", "the directory of a console of another domain");
+        }
+
+        return directories;
     }
 
     private static OpenIdProvider? OpenIdIn(YamlMap map, string home)

@@ -1,3 +1,5 @@
+using Massif.Client;
+
 namespace Massif.WebConsole;
 
 /// <summary>Notices when the domain has other members or keys than those with which the console was started.</summary>
@@ -21,11 +23,15 @@ internal sealed class EpochWatch : IDisposable
     /// <summary>Gets the task that ends when f + 1 replicas are in a later epoch.</summary>
     public Task Ended => _ended.Task;
 
+    /// <summary>Returns whether f + 1 replicas are in a later epoch than one; false for null.</summary>
+    public static bool HasEnded(uint? epoch, IEnumerable<ReplicaStatus> replicas, int oneCorrect) =>
+        replicas.Count(replica => replica.Report?.Epoch > epoch) >= oneCorrect;
+
     /// <inheritdoc />
     public void Dispose() => _watch.Changed -= Look;
 
     private void Look()
     {
-        if (_watch.Now.Replicas.Count(replica => replica.Report?.Epoch > _epoch) >= _options.OneCorrect) _ended.TrySetResult();
+        if (HasEnded(_epoch, _watch.Now.Replicas, _options.OneCorrect)) _ended.TrySetResult();
     }
 }

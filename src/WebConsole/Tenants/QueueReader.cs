@@ -4,7 +4,8 @@ using Massif.Contracts;
 namespace Massif.WebConsole.Tenants;
 
 /// <summary>Reads the rows of one tenant for the queue. Later reads request only the changes. Not thread-safe.</summary>
-internal sealed class QueueReader(VotingClient client, IncidentSettings settings, WatchOptions options, TimeProvider time)
+internal sealed class QueueReader(
+    QueueSource source, VotingClient client, IncidentSettings settings, WatchOptions options, TimeProvider time)
     : IDisposable
 {
     private readonly AlarmMemory _memory = new();
@@ -17,8 +18,6 @@ internal sealed class QueueReader(VotingClient client, IncidentSettings settings
     /// <summary>Gets the number of alarms that it holds in memory.</summary>
     public int AlarmCount => _alarms.All.Count;
 
-    private string Tenant => client.Options.Tenant;
-
     /// <summary>Returns the alarms and incidents that need attention; null unless f + 1 cores confirm them.</summary>
     public async Task<TenantRows?> ReadAsync(CancellationToken cancel)
     {
@@ -26,7 +25,7 @@ internal sealed class QueueReader(VotingClient client, IncidentSettings settings
         if (!news.Answered) return null;
         _alarms.Take(news);
         var now = time.GetUtcNow();
-        if (AlarmCount == 0 && news.Dropped == 0) return new(Tenant, QueuePart.Empty, QueuePart.Empty) { At = now };
+        if (AlarmCount == 0 && news.Dropped == 0) return new(source, QueuePart.Empty, QueuePart.Empty) { At = now };
 
         await _work.AskAsync(cancel);
         if (_work.Now is not { Answered: true } work) return null;
@@ -36,7 +35,7 @@ internal sealed class QueueReader(VotingClient client, IncidentSettings settings
         // A snooze ends by itself, which the queue may notice a minute later.
         var sources = (_alarms.All.Version, (object)work.Triage, incidents, now.UtcTicks / TimeSpan.TicksPerMinute);
         if (_builtFrom != sources)
-            (_builtFrom, _rows) = (sources, new(Tenant, AlarmRows(work, now), IncidentRows(incidents, work, now)));
+            (_builtFrom, _rows) = (sources, new(source, AlarmRows(work, now), IncidentRows(incidents, work, now)));
         return _rows! with { At = now };
     }
 
@@ -61,7 +60,7 @@ internal sealed class QueueReader(VotingClient client, IncidentSettings settings
             var isOpen = group.Alarms.Any(one => work.StateOf(one.Id, now) == AlarmState.Open);
             var assignees = group.Alarms.Select(one => work.Triage.GetValueOrDefault(one.Id)?.Assignee).OfType<string>();
             return new(
-                Tenant, page, group.Lead.Alarm.Title, group.Lead.Severity, group.Alarms.Count,
+                source, page, group.Lead.Alarm.Title, group.Lead.Severity, group.Alarms.Count,
                 isOpen ? AlarmState.Open : AlarmState.Acknowledged, string.Join(", ", assignees.Distinct().Order()), group.Last)
             {
                 Parties = PartiesOf(group),
@@ -79,7 +78,7 @@ internal sealed class QueueReader(VotingClient client, IncidentSettings settings
         {
             var (incident, state, assignees) = info;
             return new(
-                Tenant, $"/incidents/{incident.Id}", incident.Title, incident.Severity, incident.Alarms.Count, state,
+                source, $"/incidents/{incident.Id}", incident.Title, incident.Severity, incident.Alarms.Count, state,
                 string.Join(", ", assignees), Text.Time(incident.Last))
             {
                 Risk = incident.Risk,

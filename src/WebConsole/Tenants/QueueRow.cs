@@ -3,8 +3,11 @@ using Massif.Contracts;
 
 namespace Massif.WebConsole.Tenants;
 
-/// <summary>An incident, or the alarms of one rule and target, in the queue of all tenants.</summary>
-/// <param name="Tenant">The tenant.</param>
+/// <summary>The tenant and domain of some rows of the queue, and the root of its pages.</summary>
+internal sealed record QueueSource(string Domain, string Tenant, SiteRoot Root);
+
+/// <summary>An incident, or the alarms of one rule and target, in the queue of all tenants and domains.</summary>
+/// <param name="Source">The tenant.</param>
 /// <param name="Page">The path of its page within the tenant.</param>
 /// <param name="Title">The title. Untrusted text.</param>
 /// <param name="Severity">The highest severity.</param>
@@ -13,7 +16,7 @@ namespace Massif.WebConsole.Tenants;
 /// <param name="Assignees">Who works on them.</param>
 /// <param name="Last">The time of the last event.</param>
 internal sealed record QueueRow(
-    string Tenant, string Page, string Title, AlarmSeverity Severity, int Alarms, AlarmState State, string Assignees,
+    QueueSource Source, string Page, string Title, AlarmSeverity Severity, int Alarms, AlarmState State, string Assignees,
     DateTimeOffset Last)
 {
     /// <summary>Gets the risk of an incident; 0 for alarms.</summary>
@@ -37,7 +40,7 @@ internal sealed record QueuePart(IReadOnlyList<QueueRow> Rows, int Omitted)
 }
 
 /// <summary>What the queue knows of one tenant.</summary>
-internal sealed record TenantRows(string Tenant, QueuePart Alarms, QueuePart Incidents)
+internal sealed record TenantRows(QueueSource Source, QueuePart Alarms, QueuePart Incidents)
 {
     /// <summary>Gets when the cores last confirmed the rows; null if they never have.</summary>
     public DateTimeOffset? At { get; init; }

@@ -6,10 +6,9 @@ using Massif.Domain;
 
 namespace Massif.WebConsole.Tenants;
 
-/// <summary>What needs attention in all tenants, read once for all browsers, and only while one shows it. Thread-safe.</summary>
-internal sealed class TenantQueue(
-    VotingClient client, IReadOnlyList<string> tenants, IncidentSettings settings, WatchOptions options, TimeProvider time)
-    : IDisposable
+/// <summary>What needs attention in all tenants of a domain, read once for all browsers, and only while one shows it.</summary>
+/// <remarks>Thread-safe. Each domain has its own, so that one that hangs delays no other.</remarks>
+internal sealed class TenantQueue(ConsoleDomain domain, IncidentSettings settings, WatchOptions options, TimeProvider time) : IDisposable
 {
     /// <summary>The most alarms that stay in memory. A tenant that does not fit is read in full each time.</summary>
     private const int MaxCachedAlarms = 200_000;
@@ -55,7 +54,8 @@ internal sealed class TenantQueue(
     private async Task ReadAllAsync()
     {
         var (began, cancel) = (time.GetTimestamp(), _stop.Token);
-        await tenants.Select(client.In).ToList().ReadEachAsync(one => UpdateAsync(one, cancel), cancel);
+        var tenants = domain.Tenants.DefaultIfEmpty(domain.Cores.Options.Tenant);
+        await tenants.Select(domain.Cores.In).ToList().ReadEachAsync(one => UpdateAsync(one, cancel), cancel);
         var pause = Rest * time.GetElapsedTime(began);
         lock (_gate)
         {
@@ -64,6 +64,8 @@ internal sealed class TenantQueue(
             _expiry = time.CreateTimer(_ => Clear(), null, _last.Pause + MaxIdle, Timeout.InfiniteTimeSpan);
         }
     }
+
+    private QueueSource SourceOf(string tenant) => new(domain.Name, tenant, domain.RootOf(tenant));
 
     private void Clear()
     {
@@ -79,7 +81,7 @@ internal sealed class TenantQueue(
     {
         var tenant = cores.Options.Tenant;
         var rows = await ReadAsync(cores, cancel)
-            ?? (Rows.GetValueOrDefault(tenant) ?? new(tenant, QueuePart.Empty, QueuePart.Empty)) with { HasFailed = true };
+            ?? (Rows.GetValueOrDefault(tenant) ?? new(SourceOf(tenant), QueuePart.Empty, QueuePart.Empty)) with { HasFailed = true };
         ImmutableInterlocked.Update(ref _rows, all => all.SetItem(tenant, rows));
         return rows;
     }
@@ -89,7 +91,7 @@ internal sealed class TenantQueue(
         var tenant = cores.Options.Tenant;
         // The local files are the provider's.
         var own = tenant == DomainTenant.DefaultName ? settings : new(null, "", settings.Log);
-        var reader = _readers.GetOrAdd(tenant, _ => new(cores, own, options, time));
+        var reader = _readers.GetOrAdd(tenant, _ => new(SourceOf(tenant), cores, own, options, time));
         var before = reader.AlarmCount;
         try
         {
@@ -97,7 +99,7 @@ internal sealed class TenantQueue(
         }
         catch (OperationException failure)
         {
-            settings.Log?.Invoke($"Cannot list the incidents of the tenant {tenant}: {failure.Message}");
+            settings.Log?.Invoke($"Cannot list the incidents of the tenant {tenant} in {domain.Name}: {failure.Message}");
             return null;
         }
         finally

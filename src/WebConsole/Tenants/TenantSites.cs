@@ -4,22 +4,25 @@ using Microsoft.Extensions.Hosting;
 
 namespace Massif.WebConsole.Tenants;
 
+/// <summary>A tenant of one of the console's domains.</summary>
+internal readonly record struct SiteName(string Domain, string Tenant);
+
 /// <summary>Runs the pages of the tenants that are in use. Each set polls the cores, so idle ones stop.</summary>
-internal sealed class TenantSites(Func<string, Task<TenantSite>> start, TimeProvider time)
+internal sealed class TenantSites(Func<SiteName, Task<TenantSite>> start, TimeProvider time)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long pages run without a request. A browser can resume a lost connection for three minutes.</summary>
     public static readonly TimeSpan MaxIdle = TimeSpan.FromMinutes(4);
 
     private static readonly TimeSpan SweepInterval = TimeSpan.FromSeconds(30);
-    private readonly Dictionary<string, Entry> _running = new(StringComparer.Ordinal);
+    private readonly Dictionary<SiteName, Entry> _running = [];
     private readonly Lock _gate = new();
 
     /// <summary>Gets the most tenants whose pages run at once.</summary>
     public int MaxRunning { get; init; } = 250;
 
     /// <summary>Answers a request with the pages of a tenant, and starts them if necessary.</summary>
-    public async Task ServeAsync(string tenant, HttpContext context)
+    public async Task ServeAsync(SiteName tenant, HttpContext context)
     {
         if (Acquire(tenant) is not { } entry)
         {
@@ -73,7 +76,7 @@ internal sealed class TenantSites(Func<string, Task<TenantSite>> start, TimeProv
         if (entry.Site.IsCompletedSuccessfully) await (await entry.Site).DisposeAsync();
     }
 
-    private Entry? Acquire(string tenant)
+    private Entry? Acquire(SiteName tenant)
     {
         lock (_gate)
         {
@@ -91,7 +94,7 @@ internal sealed class TenantSites(Func<string, Task<TenantSite>> start, TimeProv
 
     private Task StopWhereAsync(Func<Entry, bool> matches)
     {
-        KeyValuePair<string, Entry>[] ended;
+        KeyValuePair<SiteName, Entry>[] ended;
         lock (_gate)
         {
             ended = [.. _running.Where(one => matches(one.Value))];

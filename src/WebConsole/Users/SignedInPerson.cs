@@ -20,8 +20,11 @@ internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions
     /// <inheritdoc />
     public override string? Name => Session?.Record.Person;
 
-    /// <summary>Gets the person with the present role; null after the end of the session.</summary>
-    public Person? Person => Name is { } name ? users.Find(name) : null;
+    /// <summary>Gets the users of the domain whose rights count; null for the domain that signs people in.</summary>
+    public DomainUsers? Elsewhere { private get; init; }
+
+    /// <summary>Gets the person with the present role; null after the end of the session, and in a domain that gives no access.</summary>
+    public Person? Person => Name is not { } name ? null : Elsewhere is null ? users.Find(name) : Elsewhere.Find(name);
 
     /// <inheritdoc />
     public override IReadOnlyList<string>? Channels => Person switch

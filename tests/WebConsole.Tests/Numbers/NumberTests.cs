@@ -82,7 +82,9 @@ public sealed class NumberTests(NumberFixture domain) : IClassFixture<NumberFixt
         Assert.True(query.Error is null, $"{url["where"]}: {query.Error}");
         var span = SearchSpan.Read(url["since"], url["until"], null, DateTimeOffset.UtcNow).On(url["clock"], Span.Zone);
         var events = new EventSelection(query.Condition, span, url["own"], query.Plan);
-        using var results = new SearchResults(new(_client, new KeyOwner(null)), query, events, EventLayout.Read(null, null));
+        var user = new KeyOwner(null);
+        var domain = new UserDomain("test", new(Massif.Domain.DomainTenant.DefaultName), user, new(_client, user), Audit: null!);
+        using var results = new SearchResults(new(domain), query, events, EventLayout.Read(null, null));
         await results.LoadAsync(() => { });
         Assert.True(results.Views?.Table.HasEvents != false, url["where"]);
         return results.Count ?? results.Views!.Table.Rows.Count;

@@ -31,6 +31,7 @@ internal sealed class TestTeam : IAsyncDisposable
     private ServerCertificate? _certificate;
     private ulong _reports;
     private int _pagesMax;
+    private IReadOnlyList<ConsoleOptions> _otherDomains = [];
 
     public TestReplicas Replicas { get; private set; } = null!;
 
@@ -49,11 +50,12 @@ internal sealed class TestTeam : IAsyncDisposable
 
     public static async Task<TestTeam> StartAsync(
         OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000,
-        int level = FeatureLevels.Newest, ApprovalRules? approvals = null)
+        int level = FeatureLevels.Newest, ApprovalRules? approvals = null, string name = "test",
+        IReadOnlyList<ConsoleOptions>? otherDomains = null)
     {
         // The cores report the newest level, so they have to read searches at it.
-        var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: archive is not null);
-        var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax };
+        var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: archive is not null, name: name);
+        var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax, _otherDomains = otherDomains ?? [] };
         team._domain = team.Replicas.Domain.At(
             level,
             approvals ?? ApprovalRules.None,
@@ -180,7 +182,7 @@ internal sealed class TestTeam : IAsyncDisposable
     }
 
     /// <summary>Does what joining with a password does. The tests of signing in use the routes and pages instead.</summary>
-    private async Task<CookieContainer> BeginSessionAsync(string name, PersonRole role)
+    public async Task<CookieContainer> BeginSessionAsync(string name, PersonRole role)
     {
         await GiveRoleAsync(name, role);
         var added = Console.Services.GetRequiredService<PeopleWatch>().Now!.VersionsOf(name).Added;
@@ -197,7 +199,7 @@ internal sealed class TestTeam : IAsyncDisposable
         return cookies;
     }
 
-    private HttpClient NewBrowser(CookieContainer cookies) => new(new SocketsHttpHandler
+    public HttpClient NewBrowser(CookieContainer cookies) => new(new SocketsHttpHandler
     {
         AllowAutoRedirect = false,
         UseProxy = false,
@@ -216,6 +218,7 @@ internal sealed class TestTeam : IAsyncDisposable
             Key = Key,
             Time = Clock,
             PagesMax = _pagesMax,
+            OtherDomains = _otherDomains,
             Team = new(Files, _certificate, _openId) { HostName = "localhost" },
         },
         default);

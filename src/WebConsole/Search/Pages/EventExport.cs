@@ -3,7 +3,6 @@ using System.Text.Json;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Search.Pages;
@@ -26,7 +25,7 @@ internal static class EventExport
     public static int LimitFor(EventLayout layout) => layout.IsByTime ? MaxEvents : MaxSortedEvents;
 
     /// <summary>Answers <c>GET /export</c> with the parameters of a search and <c>format</c>.</summary>
-    public static async Task SendAsync(HttpContext context, UserClient client, TimeProvider clock, CurrentUser user, ConsoleAudit audit)
+    public static async Task SendAsync(HttpContext context, UserDomains domains, TimeProvider clock)
     {
         var zone = new UserZone();
         zone.Choose(context.Request.Cookies[UserZone.Cookie]);
@@ -35,8 +34,11 @@ internal static class EventExport
         var (where, error, _) = typed;
         if (query["own"] == "hide") where = OwnEvents.Hide(where);
         var layout = EventLayout.Read(query["columns"], (string?)query["sort"] ?? EventLayout.Time);
-        string[]? columns = query.ContainsKey("columns") ? [EventLayout.Time, .. layout.Columns] : null;
-        error ??= layout.Error ?? SearchSpan.ErrorIn(query["since"], query["until"], query["range"], clock.GetUtcNow());
+        var client = domains.Choose(query[SiteRoot.DomainsParameter]);
+        var areSeveral = client.Names.Count > 1;
+        var columns = query.ContainsKey("columns") ? EventLayout.WithDomain([EventLayout.Time, .. layout.Columns], areSeveral) : null;
+        var inTable = columns ?? EventLayout.WithDomain(DefaultColumns, areSeveral);
+        error ??= client.Error ?? layout.Error ?? SearchSpan.ErrorIn(query["since"], query["until"], query["range"], clock.GetUtcNow());
         context.Response.ContentType = "text/plain; charset=utf-8"; // For errors, which quote the request.
         if (error is not null)
         {
@@ -49,7 +51,7 @@ internal static class EventExport
         var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow())
             .On(query["clock"], zone.Info);
         var format = isTable ? "csv" : "jsonl";
-        audit.Record(user, AuditAction.Export, [("where", where), ("stages", typed.Plan?.Text), .. span.Details, ("format", format)]);
+        client.Record(AuditAction.Export, [("where", where), ("stages", typed.Plan?.Text), .. span.Details, ("format", format)]);
         if (typed.Plan is { } plan)
         {
             await TableExport.SendAsync(context, client, where, plan, span, isTable);
@@ -84,11 +86,11 @@ internal static class EventExport
                 return;
             }
 
-            if (sent == 0) await BeginAsync(context, isTable, columns ?? DefaultColumns);
+            if (sent == 0) await BeginAsync(context, isTable, inTable);
             var text = new StringBuilder();
             foreach (var one in page.GetProperty("events").EnumerateArray())
             {
-                var line = isTable ? Row(new(one.GetRawText()), columns ?? DefaultColumns, span.Clock) : Json(one, columns, span.Clock);
+                var line = isTable ? Row(new(one.GetRawText()), inTable, span.Clock) : Json(one, columns, span.Clock);
                 text.Append(line).Append('\n');
                 sent++;
             }

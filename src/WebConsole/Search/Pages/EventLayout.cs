@@ -44,6 +44,10 @@ public sealed record EventLayout(IReadOnlyList<string> Columns, string SortField
         return new(names is [] ? DefaultColumns : [.. names.Except([Time])], sort.TrimStart('-'), sort[0] == '-');
     }
 
+    /// <summary>Returns columns that begin with a time, and if it is wanted, the domain after it.</summary>
+    public static string[] WithDomain(string[] columns, bool isWanted) =>
+        isWanted && !columns.Contains(DomainField.Name) ? [columns[0], DomainField.Name, .. columns[1..]] : columns;
+
     /// <summary>Returns whether a name can be a column.</summary>
     public static bool IsField(string name) => name is "event.id" or "tags" || HasOneValue(name);
 

@@ -9,6 +9,9 @@ namespace Massif.WebConsole.Search.Pages;
 /// <param name="Lag">Why recent events may be missing.</param>
 public sealed record SearchCoverage(IReadOnlyList<KeptSince> Limits, SingleCoreEvents? SingleCore, SearchLag? Lag)
 {
+    /// <summary>Gets the domain, in a search over several.</summary>
+    public string? Domain { get; private init; }
+
     /// <summary>Gets whether events exist that too few cores returned.</summary>
     public bool IsIncomplete => Limits.Any(limit => limit.IsIncomplete);
 
@@ -23,13 +26,33 @@ public sealed record SearchCoverage(IReadOnlyList<KeptSince> Limits, SingleCoreE
         return new([.. limits.Where(limit => limit.Concerns(span.Since))], singleCore, await lag);
     }
 
+    /// <summary>Returns the coverage of each domain that has answered.</summary>
+    internal static Task<SearchCoverage[]> OfAsync(
+        SearchedDomains domains, SearchAnswer first, SearchSpan span, CancellationToken cancel) =>
+        Task.WhenAll(domains.PartsOf(first)
+            .Select(async part => await OfAsync(part.Client, part.Answer, span, cancel) with { Domain = part.Name }));
+
     /// <summary>Returns why a page of an export lacks events that exist; null if it does not.</summary>
     internal static async Task<string?> WhyNotExportAsync(
-        UserClient client, SearchRequest request, SearchAnswer answer, SearchSpan span, CancellationToken cancel)
+        SearchedDomains domains, SearchRequest request, SearchAnswer answer, SearchSpan span, CancellationToken cancel)
     {
-        var limits = request.Scope != answer.Scope ? await client.KeptSinceAsync(answer, cancel) : [];
+        if (answer.Missing is [_, ..] missing)
+            return $"{string.Join(' ', missing.Select(one => one.Sentence))} Try again, or leave out the missing domains.";
+        foreach (var (name, client, part) in domains.PartsOf(answer))
+        {
+            if (await FindGapAsync(client, part, request.Scope is null, request.Scope != answer.Scope, span, cancel) is { } gap)
+                return name is null ? gap : $"Domain {name}: {gap}";
+        }
+
+        return null;
+    }
+
+    private static async Task<string?> FindGapAsync(
+        UserClient client, SearchAnswer answer, bool isFirstPage, bool isNewScope, SearchSpan span, CancellationToken cancel)
+    {
+        var limits = isNewScope ? await client.KeptSinceAsync(answer, cancel) : [];
         if (limits.FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since)) is { } gap) return gap.Sentence(Text.Utc);
-        var lag = request.Scope is null ? await client.GetLagAsync(answer, span.Until, cancel) : null;
+        var lag = isFirstPage ? await client.GetLagAsync(answer, span.Until, cancel) : null;
         return lag is { Reason: SearchLagReason.ArchiveBehind } ? $"{lag.Message} Try again, or choose an earlier end." : null;
     }
 }

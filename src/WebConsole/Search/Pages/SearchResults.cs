@@ -5,12 +5,11 @@ using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Query.Highlights;
 using Massif.Query.Stages;
-using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
-internal sealed class SearchResults(UserClient client, UserQuery query, EventSelection selection, EventLayout layout) : IDisposable
+internal sealed class SearchResults(SearchedDomains client, UserQuery query, EventSelection selection, EventLayout layout) : IDisposable
 {
     /// <summary>The most events that the page shows.</summary>
     public const int MaxRows = 1000;
@@ -41,7 +40,14 @@ internal sealed class SearchResults(UserClient client, UserQuery query, EventSel
     /// <summary>Gets the warnings and explanations from the data. They arrive after the result.</summary>
     public ResultAdvice Advice { get; private set; } = ResultAdvice.None;
 
-    public SearchCoverage? Coverage { get; private set; }
+    /// <summary>Gets the coverage of each domain that has answered; null until it is known.</summary>
+    public IReadOnlyList<SearchCoverage>? Coverage { get; private set; }
+
+    /// <summary>Gets the domains that any part of the result lacks.</summary>
+    public IReadOnlyList<MissingDomain> Missing { get; private set; } = [];
+
+    /// <summary>Gets whether events may exist that the result lacks.</summary>
+    public bool IsIncomplete => Missing is not [] || Coverage?.Any(one => one.IsIncomplete) is true;
 
     public IReadOnlyList<TimeCount>? Times { get; private set; }
 
@@ -124,17 +130,24 @@ internal sealed class SearchResults(UserClient client, UserQuery query, EventSel
 
     private async Task ExplainAsync(SearchAnswer first, Action changed, CancellationToken cancel)
     {
+        if (first.Missing is not []) return; // What the other domains lack may be in the missing one.
         if (!selection.HasOwn && (Events is [] || Views is { Table.Rows.Count: 0 }))
         {
             var own = new SearchRequest { Kind = SearchKind.Count, Where = Conditions.And(OwnEvents.Only, query.Condition) };
-            HiddenMatches = (await client.SearchAsync(Span.Select(own), cancel)).Read()?.Count ?? 0;
+            HiddenMatches = (await ProbeAsync(Span.Select(own), cancel)).Read()?.Count ?? 0;
             changed();
             if (HiddenMatches > 0) return; // That is the explanation.
         }
 
-        var check = new ResultCheck((one, end) => client.SearchAsync(Visible(one), end));
+        var check = new ResultCheck((one, end) => ProbeAsync(Visible(one), end));
         Advice = await check.ExplainAsync(KnownValues.AddHints(query), _request, first, cancel);
         changed();
+    }
+
+    private async Task<SearchAnswer> ProbeAsync(SearchRequest request, CancellationToken cancel)
+    {
+        var answer = await client.SearchAsync(request, cancel);
+        return answer.Missing is [var missing, ..] ? answer with { Json = null, Error = $"the domain {missing.Name} is missing" } : answer;
     }
 
     private async Task<SearchAnswer?> LoadRowsAsync(StagePlan plan, CancellationToken cancel)
@@ -183,6 +196,7 @@ internal sealed class SearchResults(UserClient client, UserQuery query, EventSel
         request = request with { OnProgress = onPage.Report, SubsearchColumns = query.SubsearchColumns };
         var answer = await client.SearchAsync(Visible(request), cancel);
         (hasEnded, _searches, Progress, IsPreview) = (true, _searches - 1, null, IsPreview && answer.Json is null);
+        Missing = [.. Missing.UnionBy(answer.Missing, domain => domain.Name)];
         Outvoted = [.. Outvoted.UnionBy(answer.Replicas.Where(core => core.State == ReplicaState.Differs), core => core.Id)];
         return answer;
     }

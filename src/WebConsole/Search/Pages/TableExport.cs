@@ -4,7 +4,6 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Query.Stages;
-using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Search.Pages;
@@ -15,7 +14,8 @@ internal static class TableExport
     private const int MaxRows = 100_000, MaxBytes = 32 << 20, MaxColumns = 1_000;
     private const int TooLarge = StatusCodes.Status422UnprocessableEntity;
 
-    public static async Task SendAsync(HttpContext context, UserClient client, string? where, StagePlan plan, SearchSpan span, bool isCsv)
+    public static async Task SendAsync(
+        HttpContext context, SearchedDomains client, string? where, StagePlan plan, SearchSpan span, bool isCsv)
     {
         var (rows, response, cancel) = (new List<JsonElement>(), context.Response, context.RequestAborted);
         var notes = new SortedSet<string>(StringComparer.Ordinal); // The formats have no place for them, so the name has their kinds.
@@ -49,7 +49,7 @@ internal static class TableExport
         : CsvText.Cell(ResultTable.TextOf(row, name));
 
     private static async Task<(int Status, string Message)?> CollectAsync(
-        UserClient client, SearchRequest request, SearchSpan span, List<JsonElement> rows, Action<SearchResponse> onPage,
+        SearchedDomains client, SearchRequest request, SearchSpan span, List<JsonElement> rows, Action<SearchResponse> onPage,
         CancellationToken cancel)
     {
         for (var bytes = 0; ;)

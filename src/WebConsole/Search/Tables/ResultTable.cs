@@ -35,7 +35,7 @@ public sealed partial class ResultTable
         {
             var line = Rows.All(row => row.TryGetProperty("message", out _)) ? "message" : "event.original";
             var read = plan.Fields.Select(StageSyntax.FullName).Except(["message", "event.original"]);
-            string[] wanted = ["@timestamp", "host.name", .. read, .. columns, line];
+            string[] wanted = ["@timestamp", Client.DomainField.Name, "host.name", .. read, .. columns, line];
             names = [.. wanted.Intersect(names)];
         }
 
