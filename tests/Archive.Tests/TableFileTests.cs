@@ -59,6 +59,14 @@ public sealed class TableFileTests
         Assert.Contains("4,096 columns", Assert.Throws<IOException>(() => rows.Add($"{{{labels}}}")).Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_domain_of_an_event_is_the_first_column()
+    {
+        using var events = new TableFile();
+        events.AddEvent("""{"massif.domain":"eu","event.id":"e"}""");
+        Assert.Equal(["massif_domain,event_id", "eu,e"], await LinesAsync(events));
+    }
+
     private static object? ReadParquet(TableFile table, string expression)
     {
         var path = Path.GetTempFileName();

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using DuckDB.NET.Data;
 using Massif.Events;
+using Massif.Query;
 
 namespace Massif.Archive.Sql;
 
@@ -10,6 +11,8 @@ namespace Massif.Archive.Sql;
 public sealed class TableFile : IDisposable
 {
     private const string Labels = "labels";
+
+    private static readonly EventColumn DomainColumn = new("massif_domain", ColumnType.Text);
 
     private static readonly Dictionary<string, EventColumn> ByField = EventColumn.All
         .Where(column => column.Field is not null)
@@ -45,6 +48,7 @@ public sealed class TableFile : IDisposable
         {
             var isText = field.Value.ValueKind is not (JsonValueKind.Array or JsonValueKind.Object);
             if (field.Name == "event.id") row[EventColumn.Id] = field.Value;
+            else if (field.Name == DomainMark.Field) row[DomainColumn.Name] = field.Value;
             else if (!ByField.TryGetValue(field.Name, out var column)) labels[field.Name] = field.Value;
             else row[column.Name] = isText ? field.Value : field.Value.GetRawText();
         }
@@ -122,7 +126,7 @@ public sealed class TableFile : IDisposable
     // Types of events are known. Guessed ones would differ from one search to the next.
     private string EventQuery(Func<EventColumn, string> select)
     {
-        var columns = EventColumn.All.Where(column => _columns.Contains(column.Name)).ToList();
+        var columns = EventColumn.All.Prepend(DomainColumn).Where(column => _columns.Contains(column.Name)).ToList();
         var types = string.Join(", ", columns.Select(column => $"{column.Name}: '{column.SqlType}'"));
         return $"SELECT {string.Join(", ", columns.Select(select))} "
             + $"FROM read_json({Quote(_path)}, format = 'newline_delimited', columns = {{{types}}})";
