@@ -12,12 +12,12 @@ public sealed class MergedResultTests(SplitEvents split) : IClassFixture<SplitEv
     {
         { "\"count\":150", new() { Kind = SearchKind.Count } },
         { "\"count\":0", new() { Kind = SearchKind.Count, Where = "user.name == nobody" } },
-        { "192.0.2.3", new() { Kind = SearchKind.Values, Field = "source.ip", Limit = 4 } },
+        { "192.0.2.0", new() { Kind = SearchKind.Values, Field = "source.ip", Limit = 4 } },
         { "\"different\":6", new() { Kind = SearchKind.Values, Field = "user.name", IsExact = true } },
         { "00:01:00", new() { Kind = SearchKind.Times, Step = 60 } },
         { "user1", new() { Kind = SearchKind.Times, Step = 60, SplitBy = "user.name", Limit = 3 } },
         { "labels.took", new() { Kind = SearchKind.Fields } },
-        { "\"labels.took\":100", new() { SortBy = "labels.took", NewestFirst = true, Limit = 3, Where = "labels.took != 99" } },
+        { "login 97", new() { SortBy = "message", NewestFirst = true, Limit = 12 } },
         { "\"n\":25", new() { Kind = SearchKind.Rows, Sql = "SELECT count(DISTINCT message) // 6 AS n FROM events" } },
     };
 
@@ -128,13 +128,21 @@ public sealed class MergedResultTests(SplitEvents split) : IClassFixture<SplitEv
         Assert.Equal(60 + 50, answer.Read()!.Count);
     }
 
-    [Theory]
-    [InlineData("dedup user.name", SearchClock.Arrival, "the order of arrival holds only within one domain")]
-    [InlineData("append [search * | stats count() by massif.domain]", SearchClock.Event, "only the filter and the stages of the main")]
-    [InlineData("stats nothing()", SearchClock.Event, "column 7: ")]
-    public async Task What_cannot_be_merged_is_refused(string stages, SearchClock clock, string error)
+    [Fact]
+    public async Task Stages_that_need_the_order_of_arrival_are_refused()
     {
-        var answer = await _several.SearchAsync(new() { Kind = SearchKind.Table, Stages = stages, Clock = clock }, default);
+        var request = new SearchRequest { Kind = SearchKind.Table, Stages = "stats count() by user.name", Clock = SearchClock.Arrival };
+        Assert.Equal(await ReadAllAsync(_one, request), await ReadAllAsync(_several, request));
+        var answer = await _several.SearchAsync(request with { Stages = "dedup user.name" }, default);
+        Assert.StartsWith("the order of arrival holds only within one domain", answer.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("append [search * | stats count() by massif.domain]", "only the filter and the stages of the main query")]
+    [InlineData("stats nothing()", "column 7: ")]
+    public async Task What_cannot_be_merged_is_refused(string stages, string error)
+    {
+        var answer = await _several.SearchAsync(new() { Kind = SearchKind.Table, Stages = stages }, default);
         Assert.Equal((null, true), (answer.Json, answer.IsInvalid));
         Assert.StartsWith(error, answer.Error, StringComparison.Ordinal);
     }

@@ -27,10 +27,20 @@ public sealed class ResilienceRecipeTests
             field => Assert.Matches(@"^(event\.(id|created)|tags|log\.source\..*|massif\.time\.(error_us|late_ms))$", field.Key));
     }
 
+    [Fact]
+    public async Task A_search_of_both_levels_counts_a_forwarded_event_once_and_fails_without_one_level()
+    {
+        const string Count = "massif search 'user.name == during | stats count() as n by massif.domain' --json --domain hq --domain branch";
+        var lines = await RunAsync("Hierarchy of domains", $"{Count}\ncrash branch/nodes/core1\nif {Count}; then exit 1; fi");
+        Assert.Equal("""{"massif.domain":"branch","n":1}""", lines[^3].ToJsonString());
+        Assert.Equal("hq", $"{lines[^2]["massif.domain"]}");
+        Assert.Equal("branch", $"{lines[^1]["incomplete"]!["domain"]}");
+    }
+
     private static string CodeOf(string section) => File.ReadAllText(Path.Combine(Checkout.Root, "docs", "operate", "resilience.md"))
         .Split($"\n## {section}\n")[1].Split("```bash\n")[1].Split("```")[0];
 
-    private static async Task<List<JsonObject>> RunAsync(string section)
+    private static async Task<List<JsonObject>> RunAsync(string section, string then = "")
     {
         using var directory = new TemporaryDirectory();
         var net = $"127.{1 + ((Environment.ProcessId >> 7) % 60)}";
@@ -46,6 +56,7 @@ public sealed class ResilienceRecipeTests
             trap 'kill -9 $(jobs -p) || true; wait' EXIT
             {CodeOf("Rehearse a recipe")}
             {CodeOf(section)}
+            {then}
             """;
         var result = await Shell.RunAsync("bash", ["-exc", script], directory.Path);
         Assert.True(result.Code == 0, result.Output + result.Error);
