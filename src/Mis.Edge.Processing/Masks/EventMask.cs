@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Massif.Events;
+using Massif.Mis.Edge.Processing.Fields;
 
 namespace Massif.Mis.Edge.Processing.Masks;
 
@@ -20,9 +21,10 @@ internal sealed class EventMask
     private readonly List<(EventField Field, int Start, int End)> _slices = [];
     private readonly List<(EventField Field, MaskedText Value, int Length)> _copies = [];
     private readonly List<(MaskedText Name, MaskedText Value, int Length, long? Number)> _labels = [];
+    private readonly List<MaskedText> _computed = [];
     private long _work = WorkMax;
 
-    private EventMask(TextMask mask, in EventView view)
+    private EventMask(TextMask mask, IReadOnlySet<string> computed, in EventView view)
     {
         _line = new(view.Raw, mask);
         Span<byte> buffer = stackalloc byte[IpAddress.TextLengthMax];
@@ -34,6 +36,7 @@ internal sealed class EventMask
             if (!view.Raw.Overlaps(text, out var at))
             {
                 _copies.Add((field, value, LengthOf(text, view)));
+                if (FieldNames.KindOf(field) == FieldKind.Text && computed.Contains(FieldNames.NameOf(field))) _computed.Add(value);
                 continue;
             }
 
@@ -45,16 +48,24 @@ internal sealed class EventMask
         {
             var text = TextOf(label, buffer);
             _labels.Add((new(label.Name, mask), new(text, mask), LengthOf(text, view), label.IsNumber ? label.Number : null));
+            if (computed.Count == 0) continue;
+            // A value that its field cannot have is in a label with the name of the field.
+            var name = Encoding.UTF8.GetString(LabelNames.First(label.Name));
+            if (computed.Contains(WritableField.LabelPrefix + name) || computed.Contains(name)) _computed.Add(_labels[^1].Value);
         }
     }
 
     /// <summary>Returns whether the event has changed.</summary>
-    public static bool Apply(TextMask mask, EventDraft draft, in EventView view)
+    /// <param name="mask">The mask.</param>
+    /// <param name="computed">The full names of the fields and labels that can have the result of an expression.</param>
+    /// <param name="draft">The event.</param>
+    /// <param name="view">The same event, to read.</param>
+    public static bool Apply(TextMask mask, IReadOnlySet<string> computed, EventDraft draft, in EventView view)
     {
         var changes = Changes(mask, view);
         // No pattern has seen a value that was replaced, and its bytes would be stored too.
         if (!changes && !draft.HasUnusedBytes()) return false;
-        var masked = new EventMask(mask, view);
+        var masked = new EventMask(mask, computed, view);
         masked.Write(masked.Spread(), draft, view);
         return changes;
     }
@@ -98,6 +109,9 @@ internal sealed class EventMask
         foreach (var (field, value, length) in _copies.Where(copy => copy.Field is not (EventField.PeerAddress or EventField.PeerPort)))
             Follow(value, length, staysIfVisible: FieldNames.KindOf(field) != FieldKind.Text);
         foreach (var (_, value, length, _) in _labels) Follow(value, length, staysIfVisible: false);
+        if (_computed.Count == 0) return line;
+        var parts = new SecretParts(hidden);
+        foreach (var value in _computed) value.Hide(parts);
         return line;
 
         void Follow(MaskedText value, int length, bool staysIfVisible)

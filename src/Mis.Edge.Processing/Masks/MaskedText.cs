@@ -52,6 +52,16 @@ internal sealed class MaskedText
         if (work < 0) Withhold();
     }
 
+    /// <summary>Hides the parts of secrets in a computed value.</summary>
+    public void Hide(SecretParts parts)
+    {
+        foreach (var form in _forms)
+        {
+            foreach (var place in parts.In(form.Bytes))
+                Add(new(form.ToOriginal(place.At), form.ToOriginal(place.End) - form.ToOriginal(place.At), place.Replacement));
+        }
+    }
+
     /// <summary>Hides in a value what disappears from the part of the line that it was read from. False if the line lacks it.</summary>
     /// <param name="line">The line.</param>
     /// <param name="masked">The line after the replacement.</param>

@@ -40,13 +40,13 @@ public sealed class EventPipeline
     /// <summary>Creates the steps with empty states.</summary>
     public EventPipeline(IReadOnlyList<StepOptions> steps, Counters counters)
     {
-        _stages = [.. steps.Select((step, index) => Stage.Of(index + 1, step, counters))];
+        _stages = Connect([.. steps.Select((step, index) => Stage.Of(index + 1, step, counters))]);
         _local = steps.Count;
     }
 
     /// <summary>Replaces the steps that follow the local ones. Release their events first.</summary>
     internal void SetCentral(IEnumerable<StepOptions> steps, Counters counters) =>
-        _stages = [.. _stages[.._local], .. steps.Select(step => Stage.Of(0, step, counters))];
+        _stages = Connect([.. _stages[.._local], .. steps.Select(step => Stage.Of(0, step, counters))]);
 
     /// <summary>Gets the number, kind and reason of each step, and its counter of dropped, changed or merged events.</summary>
     public IEnumerable<(int Number, string Kind, string? DropReason, long Events)> Steps =>
@@ -168,6 +168,19 @@ public sealed class EventPipeline
         bool IsRight(string name) => FieldNames.TryParse(name, out var field)
             ? isKnown(field) && (isChosen || field != EventField.Channel)
             : _seen.View.Attributes.Find(Encoding.UTF8.GetBytes(name.Replace("labels.", "", StringComparison.Ordinal)));
+    }
+
+    /// <summary>Tells each mask which fields the steps before it compute.</summary>
+    private static Stage[] Connect(Stage[] stages)
+    {
+        HashSet<string> computed = [];
+        foreach (var (_, step, _) in stages)
+        {
+            if (step is MaskStep mask) mask.Computed = computed;
+            if (step is FieldStep fields) computed = [.. computed, .. fields.Computes(computed).Select(field => field.Name)];
+        }
+
+        return stages;
     }
 
     private PipelineResult Run(EventDraft draft, int first, Arrival arrival)

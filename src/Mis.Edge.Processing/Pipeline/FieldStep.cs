@@ -12,6 +12,9 @@ internal abstract class FieldStep : PipelineStep
     /// <summary>Gets the fields that its settings name as those to set or remove.</summary>
     public abstract IEnumerable<WritableField> Changes { get; }
 
+    /// <summary>Returns the fields that can get the result of an expression from it, given those that can have one before it.</summary>
+    public virtual IEnumerable<WritableField> Computes(IReadOnlySet<string> earlier) => [];
+
     /// <summary>Reads a map whose keys are fields.</summary>
     protected static IEnumerable<(WritableField Field, string Key, YamlMap Map)> ReadFields(YamlMap entry, string kind)
     {

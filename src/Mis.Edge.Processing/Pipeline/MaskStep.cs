@@ -11,6 +11,9 @@ internal sealed class MaskStep(TextMask? mask) : PipelineStep
 
     public TextMask Mask => mask!;
 
+    /// <summary>Gets or sets the full names of the fields in which earlier steps can have put the result of an expression.</summary>
+    public IReadOnlySet<string> Computed { get; set; } = new HashSet<string>();
+
     public static Func<PipelineStep> Read(YamlMap entry)
     {
         if (entry.Map(Key) is not { } map) return () => new MaskStep(null);
@@ -24,5 +27,5 @@ internal sealed class MaskStep(TextMask? mask) : PipelineStep
     }
 
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival) =>
-        EventMask.Apply(Mask, draft, view) ? StepResult.Changed : StepResult.Passed;
+        EventMask.Apply(Mask, Computed, draft, view) ? StepResult.Changed : StepResult.Passed;
 }

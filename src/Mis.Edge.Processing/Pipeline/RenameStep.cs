@@ -25,6 +25,9 @@ internal sealed class RenameStep(IReadOnlyList<(WritableField From, WritableFiel
         return () => new RenameStep(moves);
     }
 
+    public override IEnumerable<WritableField> Computes(IReadOnlySet<string> earlier) =>
+        moves.Where(move => earlier.Contains(move.From.Name)).Select(move => move.To);
+
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {
         _values.Clear();

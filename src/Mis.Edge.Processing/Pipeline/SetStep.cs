@@ -29,6 +29,9 @@ internal sealed class SetStep(IReadOnlyList<(WritableField Field, EventFormula? 
         return () => new SetStep([.. values.Select(value => (value.Field, value.Text is { } text ? Compile(text) : null))]);
     }
 
+    public override IEnumerable<WritableField> Computes(IReadOnlySet<string> earlier) =>
+        values.Where(value => value.Formula is not null).Select(value => value.Field);
+
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {
         var (isChanged, isStale) = (false, false);

@@ -64,6 +64,29 @@ public sealed class MaskTests
         Assert.DoesNotContain("40001111", pipeline.StoredBytes, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("lower(labels.key)", "key_***")]
+    [InlineData("upper(message)", "KEY_*** IS NEW")]
+    [InlineData("replace(labels.key, \"-\", \"\")", "Key_***")]
+    [InlineData("replace(upper(substr(labels.key, 5)), \"-\", \"\")", "***")]
+    [InlineData("\"<\" . substr(labels.key, 6, 8) . \">\"", "<***>")]
+    [InlineData("lower(substr(labels.key, 9, 4))", "***")]
+    [InlineData("len(labels.key)", "19")]
+    [InlineData("if(match(message, \"Key_\"), \"yes\", \"no\")", "yes")]
+    public void What_an_earlier_expression_has_made_of_a_value_is_masked_too(string expression, string expected)
+    {
+        const string Key = "Key_Ärg-7Zq-X4k-Tw9";
+        var pipeline = new TestPipeline($$"""
+            pipeline:
+              - set: {labels.a: '{{expression}}', labels.b: '{{expression}}', user.name: '{{expression}}'}
+              - rename: {labels.b: labels.c}
+              - mask: {pattern: '(Key_)[^\s"]+', with: '$1***'}
+            """);
+        var one = pipeline.Take($$"""{{Header}}{"msg":"{{Key}} is new","key":"{{Key}}"}""")!.Value;
+        Assert.All(["labels.a", "labels.c", "user.name"], name => Assert.Equal(expected, one.GetProperty(name).ToString()));
+        Assert.DoesNotContain("7zq", pipeline.StoredBytes, StringComparison.OrdinalIgnoreCase);
+    }
+
     [Fact]
     public void A_line_that_is_too_costly_to_search_is_withheld()
     {
