@@ -12,7 +12,7 @@ internal sealed class MeantFilter(string typed, SearchRules rules, bool matchesW
     private const int MaxPatterns = 4; // Each counts toward the searches of a condition, and an expression only once.
 
     /// <summary>Returns the condition that was meant.</summary>
-    public Node Of(Node node) => TypedTerm.Of(node) is { } term ? OfTerm(node, term) : node switch
+    public Node Of(Node node) => TypedTerm.Of(node) is { } term ? WithActions(OfTerm(node, term), term) : node switch
     {
         AllNode all => new AllNode([.. all.Parts.Select(Of)]),
         AnyNode any => new AnyNode([.. any.Parts.Select(Of)]),
@@ -25,6 +25,14 @@ internal sealed class MeantFilter(string typed, SearchRules rules, bool matchesW
 
     private static Node Either(params Node[] nodes) =>
         Node.AnyOf([.. nodes.SelectMany(node => node.Unwrapped is AnyNode any ? any.Parts : [node])]);
+
+    // Only in a search: a rule or a pipeline must not act on more events than it names.
+    private Node WithActions(Node meant, TypedTerm term)
+    {
+        if (!matchesWholeText || term.Operator is not ("=" or "!=" or "IN")) return meant;
+        if (SplunkActions.ConditionsOf(term).ToList() is not [_, ..] further) return meant;
+        return term.Operator == "!=" ? Node.AllOf(meant, new NotNode(Node.AnyOf(further))) : Either([meant, .. further]);
+    }
 
     private Node OfTerm(Node node, TypedTerm term) => term switch
     {

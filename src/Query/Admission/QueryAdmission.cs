@@ -50,7 +50,7 @@ public static class QueryAdmission
         var admitted = Admit(filter, FieldTests.SearchMaker.At(Dialect.Decoded), rules, matchesWholeText: use == QueryUse.Search);
         if (pipe < 0) return admitted;
         var error = admitted.Error ?? FindErrorOfLevel5(typed, pipe) ?? StageDoubts.Find(typed, pipe)?.ToString();
-        stages = SplunkQuery.WithSubsearches(stages, query =>
+        stages = SplunkQuery.WithSubsearches(error is null ? SplunkActions.Rewrite(stages) : stages, query =>
         {
             if (error is not null) return query;
             var inner = Admit(query, use);
