@@ -12,6 +12,9 @@ public sealed class RuleKey
     /// <summary>The room that <see cref="Fold"/> needs.</summary>
     internal const int FoldedBytesMax = 2 * KeyReader.BytesMax;
 
+    /// <summary>The most keys under which one event counts.</summary>
+    internal const int MaxKeysOfEvent = 32;
+
     private readonly ImmutableArray<Part> _parts;
 
     private RuleKey(ImmutableArray<Part> parts)
@@ -74,6 +77,26 @@ public sealed class RuleKey
         return end;
     }
 
+    /// <summary>Returns a key for each distinct combination of the items of its arrays; null if the event has no array there.</summary>
+    /// <param name="view">The event.</param>
+    /// <param name="whole">Its key as <see cref="Read"/> has written it.</param>
+    internal List<byte[]>? Split(in EventView view, ReadOnlySpan<byte> whole)
+    {
+        if (!whole.Contains((byte)'[')) return null;
+        List<byte[]> keys = [[]];
+        var hasArray = false;
+        foreach (var part in _parts)
+        {
+            var items = part.ItemsOf(view);
+            hasArray |= items is not null;
+            items ??= [whole[..(1 + whole[0])].ToArray()];
+            whole = whole[(1 + whole[0])..];
+            keys = [.. keys.SelectMany(_ => items, byte[] (start, item) => [.. start, .. item]).Take(MaxKeysOfEvent)];
+        }
+
+        return hasArray ? keys : null;
+    }
+
     /// <summary>Returns bytes that are equal for the keys whose <see cref="NameParts"/> differ only in letter case.</summary>
     internal static ReadOnlySpan<byte> Fold(ReadOnlySpan<byte> key, int nameParts, Span<byte> folded)
     {
@@ -102,6 +125,23 @@ public sealed class RuleKey
             length = Math.Min(text.Length, value.Length);
             text[..length].CopyTo(value);
             return length > 0;
+        }
+
+        /// <summary>Returns the distinct items as parts of a key; null if the value is no array. An empty one counts as missing.</summary>
+        public List<byte[]>? ItemsOf(in EventView view)
+        {
+            Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
+            if (!Field.IsLabel || !FieldText.TryRead(view, Field, Label, buffer, out var text)) return null;
+            if (!LabelItems.TryOpen(text, out var items)) return null;
+            var (found, known) = (new List<byte[]>(), new HashSet<byte[]>(new KeyComparer()));
+            while (found.Count < MaxKeysOfEvent && items.MoveNext())
+            {
+                var value = items.Current[..Math.Min(items.Current.Length, KeyReader.ValueBytesMax)];
+                byte[] part = [(byte)value.Length, .. value];
+                if (!value.IsEmpty && known.Add(part)) found.Add(part);
+            }
+
+            return found is [] && IsOptional ? [[0]] : found;
         }
     }
 }

@@ -91,6 +91,16 @@ public sealed class BatchMatches
         _keyBytes += match.KeyLength;
     }
 
+    /// <summary>Adds a match under each of several keys.</summary>
+    internal void Add(in RuleMatch match, List<byte[]> keys)
+    {
+        foreach (var key in keys)
+        {
+            key.CopyTo(NextKey());
+            Add(match with { KeyLength = key.Length });
+        }
+    }
+
     /// <summary>Adds the matches that some other rules have in the same batch. The result cannot be written.</summary>
     internal void Merge(BatchMatches other, Predicate<int> isWantedRule)
     {

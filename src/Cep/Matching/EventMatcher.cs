@@ -47,6 +47,9 @@ public sealed class EventMatcher
     /// <summary>Gets or sets whether names in the events of Windows count in any letter case, unlike below feature level 5.</summary>
     public bool FoldsNames { get; set; } = true;
 
+    /// <summary>Gets or sets whether each item of an array is a key of its own, unlike below feature level 5.</summary>
+    public bool SplitsArrays { get; set; } = true;
+
     /// <summary>Gets or sets which rules are a tenant's own; null if none are. <see cref="Complete"/> does not support them.</summary>
     public OwnRules? Own
     {
@@ -175,7 +178,8 @@ public sealed class EventMatcher
 
                 if (!hasValue) continue;
                 var length = part.Key.Read(view, found.NextKey());
-                if (length < 0)
+                var keys = SplitsArrays && length >= 0 ? part.Key.Split(view, found.NextKey()[..length]) : null;
+                if (length < 0 || keys is [])
                 {
                     OnMissingKey?.Invoke(rule);
                     continue;
@@ -187,7 +191,9 @@ public sealed class EventMatcher
                     FoldsNames = _numbers.FoldsNames,
                 };
                 var arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max);
-                found.Add(match with { Arrival = arrival, CorrectedSeconds = corrected ??= EventTimes.CorrectionOf(view.Attributes) });
+                match = match with { Arrival = arrival, CorrectedSeconds = corrected ??= EventTimes.CorrectionOf(view.Attributes) };
+                if (keys is null) found.Add(match);
+                else found.Add(match, keys);
             }
         }
     }

@@ -37,7 +37,7 @@ internal sealed record MatchSetup(int FeatureLevel, ImmutableArray<string> Chann
     /// <summary>Gives the lists, and the own and disabled rules, to a matcher of these rules.</summary>
     public void Configure(EventMatcher matcher)
     {
-        matcher.FoldsNames = Feature.EventTimes.IsAt(FeatureLevel);
+        matcher.FoldsNames = matcher.SplitsArrays = Feature.EventTimes.IsAt(FeatureLevel);
         if (matcher.Own != Own) matcher.Own = Own;
         if (matcher.Lists != Lists) matcher.Lists = Lists;
         if (matcher.Disabled != Disabled) matcher.Disabled = Disabled;
