@@ -18,6 +18,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
     /// <summary>Gets the number of its tenant.</summary>
     public required ushort Tenant { get; init; }
 
+    /// <summary>Gets whether the batch belongs to an import, so that only the archive takes its events.</summary>
+    public bool IsImport { get; init; }
+
     /// <summary>Gets the location of the batch in the journals.</summary>
     public JournalPlace Place { get; init; }
 

@@ -37,7 +37,7 @@ internal sealed class FeedItems(FeedQuestion question, CancellationToken cancel)
         var skipped = place.Position == entry.Position ? place.Index : 0;
         if (entry.Batch is { } batch)
         {
-            if (!TryWriteEvents(batch, entry, skipped, ref place, sink)) return false;
+            if (!entry.IsImport && !TryWriteEvents(batch, entry, skipped, ref place, sink)) return false;
         }
         else if (skipped == 0)
         {

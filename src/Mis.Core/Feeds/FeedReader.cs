@@ -163,6 +163,7 @@ public sealed class FeedReader(
         {
             Time = entry.Head.Time,
             DeadlineMilliseconds = entry.Head.DeadlineMilliseconds,
+            IsImport = entry.Head.IsImport,
             Tenant = entry.Head.Tenant,
         };
     }

@@ -43,6 +43,10 @@ public sealed class ImportCommandTests : IAsyncLifetime
         Assert.Equal("50", await CountAsync("2024-12-31T22:59:00Z", "2024-12-31T22:59:01Z"));
         Assert.DoesNotContain("203.0.113.5", await RunAsync("alarm", "ls", "--json"), StringComparison.Ordinal);
 
+        await Senders.SendAsync(It.Listener("syslog-tcp"), ["<13>1 - old-1 app - - - live"]);
+        var followed = await RunAsync("tail", "--from", "beginning", "--where", "host.name:old-1", "--count", "1");
+        Assert.Contains("app: live", followed, StringComparison.Ordinal);
+
         async Task<string> CountAsync(string since, string until) =>
             (await RunAsync("search", ofImport, "--since", since, "--until", until, "--count")).Trim();
     }
