@@ -6780,6 +6780,9 @@ components:
         app:
           type: string
           description: The program whose own log it is.
+        sample:
+          type: string
+          description: Hashes of some runs of its records, of 16 hex digits each, by which an edited copy is recognized.
     ImportsResponse:
       type: object
       description: The imports.

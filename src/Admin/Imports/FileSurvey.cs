@@ -27,16 +27,21 @@ internal sealed record FileSurvey(
     /// <inheritdoc cref="HistoryFile.Damage"/>
     public string? Damage { get; init; }
 
+    /// <summary>Gets its own sample of runs, and which of the earlier imports' it has.</summary>
+    public required RecordRuns Runs { get; init; }
+
     /// <summary>Reads a file to its end.</summary>
     /// <exception cref="IOException">It cannot be read, is damaged, or is no log.</exception>
     public static FileSurvey Of(
-        string path, ImportOptions options, EventTranslator translator, IReadOnlySet<long> counts, CancellationToken cancel)
+        string path, ImportOptions options, EventTranslator translator, IReadOnlyList<ImportedFile> known, CancellationToken cancel)
     {
         using var source = new RecordSource(path, options.Reading);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using var packer = new ZstdSharp.Compressor(level: 1);
         var onDisk = Task.Run(() => HashAsync(path, cancel), cancel);
         var sample = new RecordSampler(translator, options);
+        var runs = new RecordRuns(known.SelectMany(RecordRuns.HashesOf));
+        HashSet<long> counts = [.. known.SelectMany(one => new[] { one.Records, one.Records - 1 })];
         var (prefixes, block) = (new Dictionary<long, string>(), new ArrayBufferWriter<byte>());
         var (blocks, bytes, measured, packed, lastAt) = (0L, 0L, 0L, 0L, 0);
         while (source.TryRead(out var record))
@@ -48,6 +53,7 @@ internal sealed record FileSurvey(
             lastAt = block.WrittenCount;
             ImportPart.Append(block, record);
             sample.Offer(before, record);
+            runs.Add(record);
         }
 
         var last = block.WrittenSpan[lastAt..].ToArray();
@@ -63,6 +69,7 @@ internal sealed record FileSurvey(
             stored)
         {
             Damage = source.Damage,
+            Runs = runs,
         };
 
         void EndBlock(ReadOnlySpan<byte> records)

@@ -48,8 +48,7 @@ internal sealed partial class ImportPlan(IReadOnlyList<Import> earlier, ImportOp
         foreach (var path in files.Distinct().OrderBy(File.GetLastWriteTimeUtc).ThenBy(path => path, StringComparer.Ordinal))
         {
             reading(path);
-            HashSet<long> counts = [.. _known.SelectMany(one => new[] { one.Records, one.Records - 1 })];
-            Try(path, () => _files.Add(Plan(FileSurvey.Of(path, options, translator, counts, cancel))));
+            Try(path, () => _files.Add(Plan(FileSurvey.Of(path, options, translator, _known, cancel))));
         }
     }
 
@@ -126,7 +125,7 @@ internal sealed partial class ImportPlan(IReadOnlyList<Import> earlier, ImportOp
         _known.Add(added);
         return new(survey, [.. imports, added], [.. pending, added]);
 
-        bool IsAlike(ImportedFile one) => one.Digests.Head == survey.Digests.Head || one.Sha256 == survey.Sha256
+        bool IsAlike(ImportedFile one) => one.Digests.Head == survey.Digests.Head || one.Sha256 == survey.Sha256 || survey.Runs.Include(one)
             || (one.Records == survey.Records && one.Records >= EditedRecordsMin && one.Name == Path.GetFullPath(survey.Path));
     }
 
@@ -141,6 +140,13 @@ internal sealed partial class ImportPlan(IReadOnlyList<Import> earlier, ImportOp
         var calendar = survey.Sample.Calendar;
         var year = calendar.IsEmpty ? default(int?) : options.Year ?? earlierYear ?? calendar.FindYear(survey.Written);
         if (year is < 1971 or > 2200) throw new IOException($"{survey.Path} has no usable modification time. Name its year with --year");
+        if (year is { } guess && (options.Year ?? earlierYear) is null && !calendar.Fits(guess))
+        {
+            var fitting = Enumerable.Range(guess - 8, 8).Last(calendar.Fits);
+            throw new IOException(Invariant($"{survey.Path} has lines of February 29, so it cannot begin in {guess}, as its modification ")
+                + Invariant($"time says. Name the year of its first line, such as with --year {fitting}"));
+        }
+
         if (year is not null && calendar.Span(year.Value).Last > DateTime.UtcNow.AddDays(1))
             throw new IOException(Invariant($"{survey.Path} would end in the future if it begins in {year}. Check --year"));
         var id = $"i{hash[..(ImportedFile.IdLength - 1)]}";
@@ -153,6 +159,7 @@ internal sealed partial class ImportPlan(IReadOnlyList<Import> earlier, ImportOp
             Channel = options.Channel,
             Host = options.Host,
             App = options.App,
+            Sample = survey.Runs.Sample,
         };
     }
 }

@@ -12,6 +12,7 @@ internal sealed class LogCalendar
 
     private readonly List<(long Record, DateTime Time)> _steps = [];
     private DateTime _last, _earliest, _latest;
+    private DateTime? _leapDay; // The day before the first February 29, which every year has.
     private long _forward; // How many more times follow an earlier one than a later one.
 
     /// <summary>Gets whether it has no times.</summary>
@@ -39,6 +40,13 @@ internal sealed class LogCalendar
         _forward += time.CompareTo(_last);
         (_last, _earliest, _latest) = (time, time < _earliest ? time : _earliest, time > _latest ? time : _latest);
     }
+
+    /// <summary>Notes that the next time is on February 29, which the year in which it was read may lack.</summary>
+    public void AddLeapDay() => _leapDay ??= Before(NextUntil, new DateTime(FirstYear, 2, 28, 12, 0, 0));
+
+    /// <summary>Returns whether its days exist if it begins in a year.</summary>
+    public bool Fits(int year) => _leapDay is not { } day
+        || DateTime.IsLeapYear((IsLong ? day.AddYears(year - FirstYear) : Before(Windows(year)[0].Until.AddDays(1), day)).Year);
 
     /// <summary>Returns the year of the first time, if the log was last written at a time.</summary>
     public int FindYear(DateTime written)

@@ -59,13 +59,22 @@ internal sealed class RecordSampler(EventTranslator translator, ImportOptions op
             Failures = _failures,
         };
         translator.TranslateDespiteFailures(text, context, _draft, flags);
-        if (_draft.Time is not { } nanoseconds) return;
+        if (_draft.Time is not { } nanoseconds)
+        {
+            if (DayOf(record).SequenceEqual("Feb 29"u8) && !facts.TimeCounts) Calendar.AddLeapDay();
+            return;
+        }
+
         var time = DateTime.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
         var hasYear = (_draft.Flags & EventFlags.YearAssumed) == 0 || facts.TimeCounts;
         _day = hasYear ? null : DayOf(record).ToArray();
+        if (!hasYear && AsWritten(time) is { Month: 2, Day: 29 }) Calendar.AddLeapDay();
         if (!hasYear) Calendar.Add(number, time);
         else Dated = Dated is var (first, last) ? (time < first ? time : first, time > last ? time : last) : (time, time);
     }
+
+    private DateTime AsWritten(DateTime time) =>
+        _draft.TimeOffsetMinutes is { } offset ? time.AddMinutes(offset) : TimeZoneInfo.ConvertTimeFromUtc(time, options.Reading.Zone);
 
     private static ReadOnlySpan<byte> DayOf(ReadOnlySpan<byte> record)
     {

@@ -18,6 +18,9 @@ public sealed record ImportedFile(string Id, string Name, string Sha256, long Re
     /// <summary>The most characters of each name.</summary>
     public const int NameLengthMax = 200;
 
+    /// <summary>The most hashes in <see cref="Sample"/>.</summary>
+    public const int MaxSamples = 8;
+
     /// <summary>Gets how many records at its start an earlier import has brought, because the file has grown since.</summary>
     public long From { get; init; }
 
@@ -39,6 +42,9 @@ public sealed record ImportedFile(string Id, string Name, string Sha256, long Re
     /// <summary>Gets the program whose own log it is.</summary>
     public string? App { get; init; }
 
+    /// <summary>Gets hashes of some runs of its records, of 16 hex digits each, by which an edited copy is recognized.</summary>
+    public string? Sample { get; init; }
+
     /// <summary>Gets how many records this import brings.</summary>
     [JsonIgnore]
     public long NewRecords => Records - From;
@@ -50,6 +56,8 @@ public sealed record ImportedFile(string Id, string Name, string Sha256, long Re
         if (!IsId(Id)) return "an ID is invalid";
         string[] digests = [Digests.All, Digests.AllButLast, Digests.Head];
         if (!IsHex(Sha256, 64) || !digests.All(one => IsHex(one, RecordDigests.Length))) return "a hash is invalid";
+        if (Sample is not null && (Sample.Length > 16 * MaxSamples || !IsHex(Sample, Sample.Length / 16 * 16)))
+            return "the sample is invalid";
         if (From < 0 || From >= Records) return "from must be at least 0, and below records";
         if (Year is < 1970 or > 2200) return "the year must be 1970 to 2200";
         if (Channel is not null && !Person.IsChannel(Channel)) return "the name of the channel is invalid";

@@ -23,7 +23,7 @@ public sealed class AgreedImports : StoredValue<ImportsResponse>, IOrderedApplic
     private static readonly StateFormat Format = new StateFormat()
         .With<ImportsResponse>("imports version")
         .With<Import>("file by time events is_finished is_canceled")
-        .With<ImportedFile>("id name sha256 records digests edge zone from alarms again year channel host app")
+        .With<ImportedFile>("id name sha256 records digests edge zone from alarms again year channel host app sample")
         .With<RecordDigests>("all all_but_last head");
 
     private readonly DomainDescription _domain;

@@ -38,6 +38,46 @@ public sealed class ImportPlanTests : IDisposable
         Assert.Contains("is shorter or differs", Assert.Single(plan.Errors), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0, 300)]
+    [InlineData(20, 300)]
+    [InlineData(20, 900)]
+    public void An_edited_copy_is_refused_under_any_name_and_with_any_length(int skipped, int end)
+    {
+        Import("auth.log", Lines(300));
+        var plan = Plan(Write("copy.log", "# from web-1\n" + Lines(end)[Lines(skipped).Length..]));
+        Assert.Contains("is shorter or differs", Assert.Single(plan.Errors), StringComparison.Ordinal);
+        Assert.Equal([(0, 300)], Import("next.log", Lines(600)[Lines(300).Length..]));
+    }
+
+    [Fact]
+    public void Logs_that_share_only_a_stack_trace_are_different()
+    {
+        var trace = string.Concat(Enumerable.Range(0, 100).Select(i => FormattableString.Invariant($"  at Shop.Step{i}(Shop.java:{i})\n")));
+        Assert.Single(Import("monday.log", Lines(9) + trace));
+        Assert.Single(Import("tuesday.log", Lines(18)[Lines(9).Length..] + trace));
+    }
+
+    [Theory]
+    [InlineData("2024-02-27", 5, "UTC")]
+    [InlineData("2023-12-30", 70, "UTC")]
+    [InlineData("2022-06-01", 700, "UTC")]
+    [InlineData("2024-02-29", 1, "Asia/Tokyo")]
+    public void A_year_without_the_leap_day_of_a_log_is_not_assumed(string first, int days, string zone)
+    {
+        var start = DateTime.Parse(first, CultureInfo.InvariantCulture);
+        var (text, end) = (Lines(days, hours: 24, start), start.AddDays(days));
+        Assert.Equal(start.Year, Plan(Write("log", text, end), zone: zone).Files.Single().Pending.Single().Year);
+        var error = Assert.Single(Plan(Write("log", text, end.AddYears(2)), zone: zone).Errors);
+        Assert.EndsWith(FormattableString.Invariant($"--year {start.Year}"), error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Feb 28 23:00:00", "America/New_York")]
+    [InlineData("Mar  1 01:00:00", "Asia/Tokyo")]
+    public void A_zone_makes_no_leap_day(string time, string zone) =>
+        Assert.Empty(Plan(Write("log", $"{time} web-1 app: text\n"), zone: zone).Errors);
+
     [Fact]
     public void The_same_lines_of_another_host_are_new()
     {
@@ -118,8 +158,10 @@ public sealed class ImportPlanTests : IDisposable
         Assert.Equal([(0, 1)], Import("audit.log", text));
     }
 
-    private static string Lines(int count, int hours = 2) => string.Concat(Enumerable.Range(0, count).Select(i => string.Create(
-        CultureInfo.InvariantCulture, $"{Start.AddHours(i * hours):MMM dd HH:mm:ss} web-1 sshd[{i}]: Invalid user kim from 10.0.0.1\n")));
+    private static string Lines(int count, int hours = 2, DateTime? start = null) => string.Concat(
+        from i in Enumerable.Range(0, count)
+        let time = (start ?? Start).AddHours(i * hours)
+        select FormattableString.Invariant($"{time:MMM dd HH:mm:ss} web-1 sshd[{i}]: Invalid user kim from 10.0.0.1\n"));
 
     private string Write(string name, string text, DateTime? written = null)
     {
@@ -131,9 +173,10 @@ public sealed class ImportPlanTests : IDisposable
         return path;
     }
 
-    private ImportPlan Plan(string path, bool again = false, string? host = null)
+    private ImportPlan Plan(string path, bool again = false, string? host = null, string zone = "UTC")
     {
-        var plan = new ImportPlan(_earlier, new(new(TimeZoneInfo.Utc), "edge1") { Again = again, Host = host }, EventTranslator.Standard);
+        var options = new ImportOptions(new(TimeZoneInfo.FindSystemTimeZoneById(zone)), "edge1") { Again = again, Host = host };
+        var plan = new ImportPlan(_earlier, options, EventTranslator.Standard);
         plan.Add([path], _ => { }, default);
         return plan;
     }
