@@ -28,8 +28,9 @@ public sealed class IdleTenantTests
     [Fact]
     public void An_open_alarm_goes_on_after_a_pause_that_is_shorter_than_its_rule_allows()
     {
-        var rig = new DetectionRig(File(Rule("each", "threshold: 1, window_seconds: 60, close_seconds: 86400")));
-        foreach (var (pause, alarms) in new[] { (3 * Hour, 1), (2 * Day, 1), (1, 2) })
+        var rig = new DetectionRig(File(Rule("each", "threshold: 1, window_seconds: 60, close_seconds: 259200")));
+        // Late events keep any state for a day, so only a longer pause shows that the rule's own time counts.
+        foreach (var (pause, alarms) in new[] { (2 * Day, 1), (4 * Day, 1), (1, 2) })
         {
             rig.Send(OfAcme, [5]);
             rig.Pass(10);
