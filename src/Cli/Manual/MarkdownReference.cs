@@ -10,6 +10,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
     // Many commands have these, so they are described once and named in their synopses.
     private const string TenantLabel = "--tenant NAME";
     private const string TimeoutLabel = "--timeout N";
+    private const string AllTenantsLabel = "--tenant NAME|all", CommentLabel = "--text TEXT", JsonLabel = "--json";
 
     // The common exit statuses include it.
     private static readonly (string Label, string Text) InvalidArguments = ("2", "Invalid arguments.");
@@ -35,6 +36,8 @@ internal sealed partial class MarkdownReference(TextWriter output)
                 ($"`{DomainLocation.OptionName} DIR`", DomainLocation.Help),
                 ($"`{TenantLabel}`", TenantOption.CommonHelp),
                 ($"`{TimeoutLabel}`", OperatorAccess.TimeoutHelp),
+                ($"`{CommentLabel}`", "Comment to record. Also --reason."),
+                ($"`{JsonLabel}`", "Print one JSON object, or one per line for each item of a list."),
                 ("`-y, --yes`", Help.SkipsPrompt),
             ]);
         var others = root.Tree.Where(page => page.IsRunnable && !HasDomain(page)).Select(page => $"`{NameBelowRoot(page)}`");
@@ -59,6 +62,9 @@ internal sealed partial class MarkdownReference(TextWriter output)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Markup();
 
+    [GeneratedRegex(@"^Print (one JSON object( per [a-z]+( [a-z]+)?)?|the (result|summary) as (one JSON object|JSON))\.$")]
+    private static partial Regex UsualJson();
+
     private void Body(CommandPage page, string? groupHeading, IEnumerable<(string Label, string Text)> commonStatus)
     {
         foreach (var paragraph in page.Paragraphs)
@@ -72,9 +78,14 @@ internal sealed partial class MarkdownReference(TextWriter output)
         var hasDryRun = options.RemoveAll(option => option.Text == Confirmation.DryRunHelp) > 0;
         var hasYes = options.RemoveAll(option => option.Text is Help.SkipsPrompt or Help.NeverPrompts) > 0;
         var hasTimeout = options.RemoveAll(option => option.Text == OperatorAccess.TimeoutHelp) > 0;
+        var hasAllTenants = options.RemoveAll(option => option.Text == "The tenant, or all.") > 0;
+        var hasComment = options.RemoveAll(option => option.Text == "Comment to record.") > 0;
+        var hasJson = options.RemoveAll(option => option.Label == JsonLabel && UsualJson().IsMatch(option.Text)) > 0;
         string?[] parts =
         [
-            hasTenant ? TenantLabel : null,
+            hasAllTenants ? AllTenantsLabel : hasTenant ? TenantLabel : null,
+            hasComment ? CommentLabel : null,
+            hasJson ? JsonLabel : null,
             hasDryRun ? Confirmation.DryRun : null,
             hasYes ? Confirmation.Yes : null,
             hasTimeout ? TimeoutLabel : null,
