@@ -128,7 +128,7 @@ public sealed class SeveralDomainsTests : IAsyncLifetime, IDisposable
         }
 
         Assert.Equal([$" {InEu}", " 192.0.2.2"], await ExportAsync(ann, "/export?domains=eu"));
-        var search = await ShowsAsync("ann", $"/search?where=source.ip:{InUs}", "0 events without us", "The result is unknown");
+        var search = await ShowsAsync("ann", $"/search?where=source.ip:{InUs}", "0 events without the domain us", "The result is unknown");
         Assert.DoesNotContain("No matching events", search, StringComparison.Ordinal);
         await ShowsAsync("ann", "/all/incidents", InEu, isDownAtStart ? "its list of users" : "old or missing");
     }
