@@ -44,7 +44,7 @@ internal static class DomainServices
         var first = new ConsoleDomain(
             console.GetRequiredService<VotingClient>(), console.GetRequiredService<SiteRoot>(), options.Tenants,
             console.GetRequiredService<ConsoleAudit>(), SiteUsers.Of(console, options.Key, users: null));
-        var loaded = Task.WhenAny(Task.WhenAll(others.Select(one => one.Loaded)), Task.Delay(LoadTimeout));
+        var loaded = Task.WhenAll(others.Select(one => one.Loaded)).WaitAsync(LoadTimeout);
         return new([first, .. others.Select(one => one.Shown)], loaded);
     }
 }

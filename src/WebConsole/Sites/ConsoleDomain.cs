@@ -23,7 +23,7 @@ internal sealed record ConsoleDomain(
 
 /// <summary>All domains of a console. The first one signs users in, and has its pages at the root.</summary>
 /// <param name="All">The domains.</param>
-/// <param name="Loaded">Ends soon after the start: when the users of all domains are known, or some have not responded in time.</param>
+/// <param name="Loaded">Ends when all domains have been asked for their users, or times out soon after the start.</param>
 internal sealed record ConsoleDomains(IReadOnlyList<ConsoleDomain> All, Task Loaded)
 {
     public ConsoleDomain? Find(string name) => All.FirstOrDefault(one => one.Name == name);

@@ -14,7 +14,7 @@ internal sealed class TenantRouter(TenantSites sites, ConsoleDomains domains)
     /// <summary>Answers a request that the gate has admitted, or passes it on to the pages at the root.</summary>
     public async Task RouteAsync(HttpContext context, RequestDelegate next)
     {
-        await domains.Loaded;
+        await domains.Loaded.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var (path, first) = (context.Request.Path, domains.All[0]);
         if (TrySplit(path, SiteRoot.Prefix) is var (tenant, page)) await ToTenantAsync(context, first, tenant, page);
         else if (path == "/session" || path == OpenIdSignIn.Connect) await next(context);
