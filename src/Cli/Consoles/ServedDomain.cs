@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.WebConsole;
 using Massif.WebConsole.Access;
