@@ -18,6 +18,13 @@ internal static class TokenOperations
     /// <summary>Creates or revokes a token. The checks come first, because no core sees a proposal until it is approved.</summary>
     public static async Task ChangeAsync(OperationContext context, TokenEdit edit, CancellationToken cancel)
     {
+        await CheckAsync(context, edit, cancel);
+        await context.DecideAsync(DecisionKind.Tokens, edit.ToString(), cancel);
+    }
+
+    /// <summary>Fails if a change does not suit the domain.</summary>
+    public static async Task CheckAsync(OperationContext context, TokenEdit edit, CancellationToken cancel)
+    {
         if (!Person.IsName(edit.Name)) throw Failure.Invalid($"\"{edit.Name}\" is not a valid token name. Allowed: {Person.NameForm}.");
         var exists = (await ReadAsync(context, cancel)).Any(token => token.Name == edit.Name);
         if (edit.Created is null && !exists) throw Failure.Invalid($"There is no token \"{edit.Name}\". See: massif token ls");
@@ -28,7 +35,6 @@ internal static class TokenOperations
         if (edit.Created?.Scopes is not null) context.Require(Feature.TokenScopes, TokenScopes.Requires);
         var errors = new ConfigErrors();
         if (TokenEdit.Parse(edit.ToString(), errors) is null) throw Failure.OfRequest(errors);
-        await context.DecideAsync(DecisionKind.Tokens, edit.ToString(), cancel);
     }
 
     /// <summary>Returns a token with scopes. It stores none that earlier feature levels can express without them.</summary>

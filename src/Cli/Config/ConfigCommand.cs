@@ -61,14 +61,23 @@ internal static class ConfigCommand
         var command = new Command(
             "diff",
             "Show what \"massif config apply\" would change, and who changed it in the domain.\n\nExit status:\n0: There are no "
-            + "differences.\n1: There are differences, or the cores disagree.\n2: Invalid arguments, or an error in a file.")
+            + "differences.\n1: There are differences, or cores are unavailable.\n2: Invalid arguments, or an error in a file.")
         {
             directory,
         };
-        return command.Bind(async (parse, session, cancel) =>
+        return SessionGroup.Bind(command, async (parse, domains, cancel) =>
         {
-            var plan = await CompareAsync(session, parse.GetValue(directory)!, runsExamples: false, cancel);
-            return plan.Changes.Count == 0 ? ExitCodes.Ok : ExitCodes.Failed;
+            var differs = false;
+            await domains.EachAsync(async session =>
+            {
+                var plan = await CompareAsync(domains, session, parse.GetValue(directory)!, runsExamples: false, cancel);
+                differs |= plan.Changes.Count > 0;
+            });
+
+            // A pipeline may publish only standard output.
+            foreach (var session in domains.IsSeveral ? domains.Failed : []) session.Show(domains.Label(session, "Not compared."));
+            var code = domains.Finish(names => $"The comparison is incomplete: it lacks {names}.");
+            return code == ExitCodes.Ok && differs ? ExitCodes.Failed : code;
         }).WithExamples("massif config diff detections");
     }
 
@@ -84,40 +93,49 @@ internal static class ConfigCommand
         {
             directory, commit, removals, yes,
         };
-        return command.Bind(async (parse, session, cancel) =>
+        return SessionGroup.Bind(command, async (parse, domains, cancel) =>
         {
-            session.Require(Feature.DecisionNotes, "Applying a directory requires");
-            if (parse.GetValue(commit) is { } id)
+            var (id, plans) = (parse.GetValue(commit), new Dictionary<DomainSession, ConfigPlan>());
+            if (id is not null && !DecisionNotes.IsValue(id))
+                throw Failure.Invalid("--commit takes 1 to 64 letters, digits, dots, hyphens and underscores.");
+            await domains.EachAsync(async session =>
             {
-                session.Notes = DecisionNotes.IsValue(id)
-                    ? session.Notes.Add(DecisionNotes.Commit, id)
-                    : throw Failure.Invalid("--commit takes 1 to 64 letters, digits, dots, hyphens and underscores.");
-            }
+                session.Require(Feature.DecisionNotes, "Applying a directory requires");
+                if (id is not null) session.Notes = session.Notes.Add(DecisionNotes.Commit, id);
+                var plan = await CompareAsync(domains, session, parse.GetValue(directory)!, runsExamples: true, cancel);
+                if (plan.Changes.Count == 0) return;
+                if (!parse.GetValue(removals)) plan.RefuseMassRemoval(removals.Name);
+                plan.RequireRole();
+                plans.Add(session, plan);
+            });
+            if (domains.Failed.Count > 0 || plans.Count == 0)
+                return domains.Finish(names => $"No domain was changed, because the checks failed for {names}.");
 
-            var plan = await CompareAsync(session, parse.GetValue(directory)!, runsExamples: true, cancel);
-            if (plan.Changes.Count == 0) return;
-            if (!parse.GetValue(removals)) plan.RefuseMassRemoval(removals.Name);
-            plan.RequireRole();
-            session.Confirm(parse.GetValue(yes));
-            await plan.ApplyAsync(cancel);
+            domains.All[0].Confirm(parse.GetValue(yes));
+            await domains.EachAsync(session => plans.GetValueOrDefault(session)?.ApplyAsync(cancel) ?? Task.CompletedTask);
+            return domains.Finish(names => $"Not finished: {names}.");
         }).WithDryRun().WithExamples("massif config apply detections", "massif config apply detections --commit 4f2a9c1e --yes");
     }
 
-    /// <summary>Compares a directory with the domain, and prints the result.</summary>
-    private static async Task<ConfigPlan> CompareAsync(DomainSession session, string root, bool runsExamples, CancellationToken cancel)
+    /// <summary>Compares a directory with one of the domains, and prints the result.</summary>
+    private static async Task<ConfigPlan> CompareAsync(
+        SessionGroup domains, DomainSession session, string root, bool runsExamples, CancellationToken cancel)
     {
         var set = ConfigSet.Read(root, begun => _ = begun.Rules.BeginLoad(session, cancel));
         if (runsExamples) session.Notes = session.Notes.Add(DecisionNotes.Config, set.ComputeHash());
         set.Rules.OnlyCompares = !runsExamples;
+        set.OtherDomains = [.. domains.All.Except([session])];
         await set.LoadAsync(session, cancel);
         set.Check();
         if (runsExamples) set.Rules.Test();
         var plan = await ConfigPlan.CreateAsync(set, cancel);
-        session.Print(new([.. (await plan.DescribeAsync(cancel)).DefaultIfEmpty(NoDifference)]));
-        Warn(set, session.Say);
+        foreach (var line in (await plan.DescribeAsync(cancel)).DefaultIfEmpty(NoDifference)) session.Show(domains.Label(session, line));
+        Warn(set, Say);
         if (set.Kinds.Where(kind => kind.Source is null && kind.Count > 0).Select(kind => kind.Path).ToList() is [_, ..] absent)
-            session.Say($"Absent, so left as the domain has them: {string.Join(", ", absent)}");
+            Say($"Absent, so left as the domain has them: {string.Join(", ", absent)}");
         return plan;
+
+        void Say(string line) => session.Say(domains.Label(session, line));
     }
 
     private static void Warn(ConfigSet set, Action<string> say)

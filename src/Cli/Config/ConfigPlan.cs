@@ -112,7 +112,7 @@ internal sealed class ConfigPlan
 
         if (applied.Count > 0) Session.Show($"Applied to {TargetOf(Session)}: {FilesOf(applied)}.");
         if (proposed.Count == 0) return;
-        Session.Show($"Proposed: {FilesOf(proposed)}.");
+        Session.Show($"Proposed{(_set.OtherDomains.Count > 0 ? $" to {TargetOf(Session)}" : "")}: {FilesOf(proposed)}.");
         var result = ProposalFile.Create(Session, proposals);
         throw waiting.Count == 0 ? result : result.With($"After that, run this command again for: {FilesOf(waiting)}");
     }

@@ -77,6 +77,9 @@ internal sealed class ConfigSet
     /// <summary>Gets the domain; null before it is loaded.</summary>
     public DomainSession? Session { get; private set; }
 
+    /// <summary>Gets or sets the further domains that the same directory describes.</summary>
+    public IReadOnlyList<DomainSession> OtherDomains { get; set; } = [];
+
     /// <summary>Gets the path of the settings.</summary>
     public string SettingsFile => Path.Combine(_root, ConfigSettings.Name);
 

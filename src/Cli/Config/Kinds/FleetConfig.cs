@@ -41,7 +41,7 @@ internal sealed class FleetConfig(ConfigSet set) : ConfigKind(set, "fleet/", Dec
     {
         _fleet = await FleetOperations.OverviewAsync(Session, cancel);
         _stored = _fleet.State.InForce().ToDictionary(one => one.Target, one => CentralText.Of(one.Text));
-        _edges = [.. Session.View!.OwnEdges.Select(edge => FleetApi.EdgePrefix + edge.Id)];
+        _edges = [.. EdgesOf(Session)];
         if (_edges.Count == 0) return;
         CommonParsers = _edges.Select(edge => StoredOf(edge).Parsers.AsEnumerable()).Aggregate(Enumerable.Intersect).ToDictionary();
     }
@@ -51,7 +51,7 @@ internal sealed class FleetConfig(ConfigSet set) : ConfigKind(set, "fleet/", Dec
         var errors = new ConfigErrors();
         foreach (var (target, (file, text)) in _files)
         {
-            if (target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal) && _fleet?.Targets.Contains(target) == false)
+            if (IsAbsentEdge(target) && !Set.OtherDomains.SelectMany(EdgesOf).Contains(target))
                 errors.Add(file, 0, "", $"the domain has no edge {target[FleetApi.EdgePrefix.Length..]}");
             foreach (var name in CentralText.Of(text).Parsers.Keys.Where(Set.Parsers.Wanted.ContainsKey))
                 errors.Add(file, 0, $"parsers.{name}", $"is also in {Set.Parsers.Wanted[name].File}");
@@ -76,12 +76,19 @@ internal sealed class FleetConfig(ConfigSet set) : ConfigKind(set, "fleet/", Dec
             Set.Errors.Add(file, 0, "pipeline", $"there is no table {table}; add {Set.Tables.Path}{table}.csv");
     }
 
-    public override IAsyncEnumerable<ConfigChange> PlanAsync(CancellationToken cancel) =>
-        _files.Keys.Union(_stored.Keys).Union(_edges).Order(StringComparer.Ordinal).Select(Plan).OfType<ConfigChange>().ToAsyncEnumerable();
+    public override IAsyncEnumerable<ConfigChange> PlanAsync(CancellationToken cancel) => _files.Keys.Where(one => !IsAbsentEdge(one))
+        .Union(_stored.Keys).Union(_edges).Order(StringComparer.Ordinal).Select(Plan).OfType<ConfigChange>().ToAsyncEnumerable();
 
     public override IAsyncEnumerable<ConfigFile> ExportAsync(CancellationToken cancel) => _stored.Keys
         .Select(target => new ConfigFile($"{Path}{target}.yaml", WithoutCommon(target).ToString()))
         .Where(file => file.Text.Length > 0).ToAsyncEnumerable();
+
+    private static IEnumerable<string> EdgesOf(DomainSession session) => session.Domain.FindTenant(session.Tenant) is null
+        ? []
+        : session.View!.OwnEdges.Select(edge => FleetApi.EdgePrefix + edge.Id);
+
+    private bool IsAbsentEdge(string target) =>
+        target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal) && _fleet?.Targets.Contains(target) == false;
 
     // An edge takes fewer parsers from the cores than from its own folder.
     private void CheckAsCentral(ConfigErrors errors)
