@@ -45,7 +45,7 @@ internal sealed class AlarmChoice(ToolCall call)
         return list.Alarms.Select(alarm => alarm.Id).Where(id => id.StartsWith(prefix, StringComparison.Ordinal)).Distinct().ToList() switch
         {
             [var only] => only,
-            [] => throw Failure.Invalid($"id: no alarm's ID begins with {prefix}."),
+            [] => throw Failure.Invalid($"id: no alarm's ID begins with {prefix}.").WithCode(Failure.NotFound),
             _ => throw Failure.Invalid($"id: the IDs of several alarms begin with {prefix}."),
         };
     }
@@ -71,14 +71,15 @@ internal sealed class AlarmChoice(ToolCall call)
         && !(TimeOf(last) < _range.Since)
         && !(TimeOf(first) >= _range.Until);
 
-    /// <summary>Leaves out what needs no work, unless all are wanted, and says what the list lacks.</summary>
-    public List<T> Show<T>(List<T> matches, Predicate<T> needsWork, AlarmList list, ToolAnswer answer)
+    /// <summary>Leaves out what needs no work, unless all are wanted, and says what the lists of the domains lack.</summary>
+    public List<T> Show<T>(List<T> matches, Predicate<T> needsWork, IEnumerable<(string? Domain, AlarmList List)> lists, ToolAnswer answer)
     {
         var shown = _includesClosed ? matches : matches.FindAll(needsWork);
         var hidden = matches.Count - shown.Count;
         answer.Say(FormattableString.Invariant($"Matches: {shown.Count}."));
         if (hidden > 0) answer.Say(FormattableString.Invariant($"Closed or snoozed matches, which need the argument all: {hidden}."));
-        if (list.Dropped > 0) answer.AddGap("Older alarms were evicted or erased.");
+        foreach (var (domain, _) in lists.Where(one => one.List.Dropped > 0))
+            answer.AddGap($"{(domain is null ? "" : $"{domain}: ")}Older alarms were evicted or erased.");
         return shown;
     }
 

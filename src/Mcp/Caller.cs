@@ -3,12 +3,15 @@ using Massif.Domain;
 
 namespace Massif.Mcp;
 
-/// <summary>On whose behalf a tool reads: an operator, or a token.</summary>
+/// <summary>On whose behalf a tool reads in one domain: an operator, or a token.</summary>
 /// <param name="Cores">The cores, which apply the caller's tenant and channels.</param>
 /// <param name="Domain">The description with the keys of the cores; null in a console that does not know it.</param>
 /// <param name="ReadsAlarms">Whether it may also read incidents, alarms, rules and proofs.</param>
 internal sealed record Caller(VotingClient Cores, DomainDescription? Domain, bool ReadsAlarms)
 {
+    /// <summary>Gets the name of the domain.</summary>
+    public string Name => Cores.Options.Domain;
+
     /// <summary>Gets the directory that may have a file of assets; null for none.</summary>
     public string? Home { get; init; }
 
@@ -16,12 +19,4 @@ internal sealed record Caller(VotingClient Cores, DomainDescription? Domain, boo
     public Func<string> ReadOwnRules { get; init; } = () => "";
 
     public bool Has(Feature feature) => Domain?.Has(feature) is not false;
-}
-
-/// <summary>What standard input and the console do differently: who calls, how calls wait, and who records them.</summary>
-internal interface IToolHost
-{
-    /// <summary>Runs a tool once there is room for it.</summary>
-    /// <exception cref="Admin.OperationException">The call was refused, or has failed.</exception>
-    Task<ToolAnswer> RunAsync(ToolCall call, Func<Caller, Task<ToolAnswer>> run, CancellationToken cancel);
 }

@@ -17,22 +17,32 @@ internal static class IncidentTools
     public static ReadTool List { get; } = new(
         "incidents", "List incidents",
         "List the open incidents, highest risk first. An incident joins the alarms that probably belong to one attack.",
-        AlarmChoice.Parameters, ListAsync);
+        AlarmChoice.Parameters, ListAsync)
+    {
+        CombinesDomains = true,
+    };
 
     public static ReadTool Show { get; } = new(
         "incident", "Show an incident",
         "Tell the story of one incident: whom it concerns, what its rules mean and advise, its alarms in order, the log lines that show "
         + "it, and the notes, blocks and other actions so far.",
-        [new("id", "The ID of the incident or of one of its alarms, or its first 6 or more digits.") { IsRequired = true }], ShowAsync);
+        [new("id", "The ID of the incident or of one of its alarms, or its first 6 or more digits.") { IsRequired = true }],
+        (callers, call, cancel) => callers.FindAsync(caller => ShowAsync(caller, call, cancel)));
 
-    private static async Task<ToolAnswer> ListAsync(Caller caller, ToolCall call, CancellationToken cancel)
+    private static async Task<ToolAnswer> ListAsync(CallerSet callers, ToolCall call, CancellationToken cancel)
     {
         var (answer, choice) = (new ToolAnswer(), new AlarmChoice(call));
         var limit = call.ReadLimit(answer);
-        var known = await ReadAsync(caller, mergesFloods: choice.About is null, answer, cancel);
-        var matches = known.Incidents.FindAll(info =>
-            choice.About?.Holds(info.Incident) != false && choice.Fits(info.Incident.Severity, info.Incident.First, info.Incident.Last));
-        var rows = choice.Show(matches, info => info.NeedsWork, known.List, answer).Select(info => Describe(info, known.Work));
+        var known = await callers.ReadEachAsync(answer, (caller, part) => ReadAsync(caller, choice.About is null, part, cancel));
+        var matches =
+            from one in known
+            from info in one.Result.Incidents
+            let incident = info.Incident
+            where choice.About?.Holds(incident) != false && choice.Fits(incident.Severity, incident.First, incident.Last)
+            orderby incident.Risk descending
+            select (one.Domain, one.Result.Work, Info: info);
+        var rows = choice.Show(matches.ToList(), one => one.Info.NeedsWork, known.Select(one => (one.Domain, one.Result.List)), answer)
+            .Select(one => Describe(one.Info, one.Work, one.Domain));
         answer.AddRows("incidents", rows, limit, "Narrow the list with about, severity or since.");
         return answer;
     }
@@ -109,8 +119,9 @@ internal static class IncidentTools
         return rows;
     }
 
-    private static object Describe(IncidentInfo info, AlarmWork work) => new
+    private static object Describe(IncidentInfo info, AlarmWork work, string? domain = null) => new
     {
+        Domain = domain,
         info.Incident.Id,
         info.Incident.Title,
         Severity = YamlMap.Word(info.Incident.Severity),

@@ -19,7 +19,16 @@ internal static class ProofTools
 
     public static ReadTool Verify { get; } = new(
         "verify_proof", "Verify a proof", "Check a proof against the current keys of the cores, and show what it proves.",
-        [new("proof", "The whole text of the proof.") { IsRequired = true, LengthMax = ProofLengthMax }], VerifyAsync);
+        [new("proof", "The whole text of the proof.") { IsRequired = true, LengthMax = ProofLengthMax }],
+        (callers, call, cancel) => callers.FindAsync(caller => VerifyAsync(caller, call, cancel)));
+
+    // Different events of two domains can have the same ID, and one of the domains may no longer have its event.
+    private static Task<ToolAnswer> ProveAsync(CallerSet callers, ToolCall call, CancellationToken cancel) =>
+        callers.IsSeveral && IsOfEvent(call) && call[Parameter.Domain.Name] is null
+            ? throw Failure.Invalid("domain: must be the massif.domain of the event, because its ID is unique only there.")
+            : callers.FindAsync(caller => ProveAsync(caller, call, cancel));
+
+    private static bool IsOfEvent(ToolCall call) => call["id"]!.Contains('/', StringComparison.Ordinal);
 
     private static async Task<ToolAnswer> ProveAsync(Caller caller, ToolCall call, CancellationToken cancel)
     {
@@ -27,10 +36,10 @@ internal static class ProofTools
         var ledger = Open(caller, answer);
 
         // The cores would also prove an entry by its index, such as an audit record.
-        var id = !call["id"]!.Contains('/', StringComparison.Ordinal) ? await AlarmChoice.FindIdAsync(caller.Cores, call, answer, cancel)
+        var id = !IsOfEvent(call) ? await AlarmChoice.FindIdAsync(caller.Cores, call, answer, cancel)
             : EventId.TryParse(call["id"]!.Trim(), out var one) ? one.ToString()
             : throw Failure.Invalid("id: the ID of an event has the form EDGE/INCARNATION/BATCH/INDEX.");
-        var (proof, entry) = await ledger.ProveAsync(id, cancel);
+        var (proof, entry) = await FetchAsync();
 
         // The proof of a batch would disclose its other events to whoever gets it.
         var alone = entry.OtherEvents == 0 ? proof : await ledger.GetStatementAsync(proof, entry, cancel);
@@ -38,6 +47,19 @@ internal static class ProofTools
         if (alone is null || !answer.TryAddWhole("proof", alone.ToString()))
             answer.Say("Its text is left out, because it is too long or has other events. An operator gets it with: massif ledger prove");
         return answer;
+
+        async Task<(Proof, ProvenEntry)> FetchAsync()
+        {
+            try
+            {
+                return await ledger.ProveAsync(id, cancel);
+            }
+            catch (LedgerGapException gap) when (!IsOfEvent(call))
+            {
+                var isAbsent = (await caller.Cores.GetAlarmAsync(id, cancel)).Error == AlarmDetail.Absent;
+                throw Failure.NotDone(gap.Message).WithCode(isAbsent ? Failure.NotFound : null);
+            }
+        }
     }
 
     private static async Task<ToolAnswer> VerifyAsync(Caller caller, ToolCall call, CancellationToken cancel)
@@ -53,7 +75,8 @@ internal static class ProofTools
         catch (FormatException invalid)
         {
             throw Failure.Invalid(
-                $"The proof is not valid: {invalid.Message}. One from before a change of the cores' keys needs: massif verify --chain");
+                $"The proof is not valid: {invalid.Message}. One from before a change of the cores' keys needs: massif verify --chain")
+                .WithCode(Failure.NotFound); // It may be that of another domain.
         }
     }
 

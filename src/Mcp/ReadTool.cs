@@ -20,6 +20,10 @@ internal sealed record Parameter(string Name, string Description, string Type = 
         "limit", FormattableString.Invariant($"How many rows to return. Default: {ToolCall.RowsDefault}. At most {ToolCall.RowsMax}."),
         "integer");
 
+    public static Parameter Domains { get; } = new("domains", "Only these domains, separated by commas. Default: all.");
+
+    public static Parameter Domain { get; } = new("domain", "The domain, as in the domain or massif.domain of an earlier answer.");
+
     public bool IsRequired { get; init; }
 
     /// <summary>Gets the only values that it can have; null for any.</summary>
@@ -29,13 +33,26 @@ internal sealed record Parameter(string Name, string Description, string Type = 
     public int LengthMax { get; init; } = 8_192;
 }
 
-/// <summary>A tool. It gets only a <see cref="Caller"/>, which has no key, so it can change nothing.</summary>
+/// <summary>A tool. It gets only a <see cref="CallerSet"/>, which has no key, so it can change nothing.</summary>
 internal sealed record ReadTool(
     string Name, string Title, string Description, IReadOnlyList<Parameter> Parameters,
-    Func<Caller, ToolCall, CancellationToken, Task<ToolAnswer>> RunAsync)
+    Func<CallerSet, ToolCall, CancellationToken, Task<ToolAnswer>> RunAsync)
 {
     /// <summary>Gets whether it reads nothing but events, which every token may.</summary>
     public bool ReadsOnlyEvents { get; init; }
+
+    /// <summary>Gets whether it combines the results of several domains. Any other tool answers from one.</summary>
+    public bool CombinesDomains { get; init; }
+
+    /// <summary>Returns it with the argument that chooses among the domains of a server, if there are several.</summary>
+    public ReadTool For(IReadOnlyList<string> domains)
+    {
+        if (domains.Count == 1) return this;
+        var choice = CombinesDomains
+            ? Parameter.Domains with { Description = $"{Parameter.Domains.Description} They are: {string.Join(", ", domains)}." }
+            : Parameter.Domain with { Choices = domains };
+        return this with { Parameters = [.. Parameters, choice] };
+    }
 
     /// <summary>Returns its entry in the list of tools.</summary>
     public Tool Describe()

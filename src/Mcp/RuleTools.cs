@@ -12,11 +12,12 @@ internal static class RuleTools
     public static ReadTool List { get; } = new(
         "rules", "List rules", "List the detection rules with their severity and ATT&CK techniques, and whether they are enabled.",
         [new("about", "Only rules with this text in their ID, title, description or techniques, such as ssh or T1110."), Parameter.Limit],
-        ListAsync);
+        (callers, call, cancel) => callers.InFirstAsync(caller => ListAsync(caller, call, cancel)));
 
     public static ReadTool Show { get; } = new(
         "rule", "Show a rule", "Show one detection rule as YAML: its condition, key, threshold, window and advice.",
-        [new("id", "The ID of the rule, as an alarm names it.") { IsRequired = true }], ShowAsync);
+        [new("id", "The ID of the rule, as an alarm names it.") { IsRequired = true }],
+        (callers, call, cancel) => callers.InFirstAsync(caller => ShowAsync(caller, call, cancel)));
 
     private static async Task<ToolAnswer> ListAsync(Caller caller, ToolCall call, CancellationToken cancel)
     {

@@ -49,6 +49,7 @@ internal static partial class SearchTools
         SearchAsync)
     {
         ReadsOnlyEvents = true,
+        CombinesDomains = true,
     };
 
     public static ReadTool Fields { get; } = new(
@@ -58,9 +59,10 @@ internal static partial class SearchTools
         ListFieldsAsync)
     {
         ReadsOnlyEvents = true,
+        CombinesDomains = true,
     };
 
-    private static async Task<ToolAnswer> SearchAsync(Caller caller, ToolCall call, CancellationToken cancel)
+    private static async Task<ToolAnswer> SearchAsync(CallerSet callers, ToolCall call, CancellationToken cancel)
     {
         var answer = new ToolAnswer();
         var limit = call.ReadLimit(answer);
@@ -77,18 +79,18 @@ internal static partial class SearchTools
         request =
             request with { Kind = kind, Stages = query.Plan?.Text, Sql = sql, NewestFirst = kind == SearchKind.Events, Limit = limit };
         var name = kind == SearchKind.Events ? "events" : "rows";
-        var (rows, hasMore) = await new SearchRun(caller.Cores, answer).ReadAsync(query, request, name, cancel);
+        var (rows, hasMore) = await new SearchRun(callers, answer).ReadAsync(query, request, name, cancel);
         if (rows.Count == 0) answer.Say($"The search found no {name}.");
         answer.AddRows(name, rows, limit, "Narrow the filter or the time range, choose columns with table, or count with stats.", hasMore);
         return answer;
     }
 
-    private static async Task<ToolAnswer> ListFieldsAsync(Caller caller, ToolCall call, CancellationToken cancel)
+    private static async Task<ToolAnswer> ListFieldsAsync(CallerSet callers, ToolCall call, CancellationToken cancel)
     {
         var answer = new ToolAnswer();
         var (query, request) = Parse(call["query"] ?? "", new("Use the tool search for stages."), call, answer);
         request = request with { Kind = SearchKind.Fields, Sample = SampleEvents, Limit = TopValues };
-        var (fields, hasMore) = await new SearchRun(caller.Cores, answer).ReadAsync(query, request, "fields", cancel);
+        var (fields, hasMore) = await new SearchRun(callers, answer).ReadAsync(query, request, "fields", cancel);
         answer.Say(fields.Count == 0 ? "No events match." : Invariant($"The counts are of at most the newest {SampleEvents:N0} matches."));
         answer.Add("names", fields.Select(field => ((JsonElement)field).GetProperty("name"))); // The details may not all fit.
         answer.AddRows("fields", fields, ToolCall.RowsMax, "Narrow the filter, such as to one event.dataset.", hasMore);

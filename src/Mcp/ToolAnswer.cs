@@ -52,6 +52,16 @@ internal sealed class ToolAnswer
     /// <summary>Adds a warning that makes the answer incomplete.</summary>
     public void AddGap(string gap) => _gaps.Add(gap);
 
+    /// <summary>Adds the gap of a whole domain. It comes first, because the warnings can be cut.</summary>
+    public void AddMissing(MissingDomain domain) => _gaps.Insert(0, domain.Sentence);
+
+    /// <summary>Adds the gaps and warnings from one of several domains.</summary>
+    public void AddWarningsOf(ToolAnswer part, string domain)
+    {
+        _gaps.AddRange(part._gaps.Select(gap => $"{domain}: {gap}"));
+        _warnings.AddRange(part._warnings.Select(warning => $"{domain}: {warning}"));
+    }
+
     /// <summary>Names the cores that were outvoted.</summary>
     public void WarnOf(IEnumerable<ReplicaStatus> cores) => _warnings.AddRange(cores
         .Where(core => core.State == ReplicaState.Differs)

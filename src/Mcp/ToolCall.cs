@@ -41,6 +41,19 @@ internal sealed class ToolCall
     /// <summary>Gets an argument; null if it was not given.</summary>
     public string? this[string name] => _arguments.GetValueOrDefault(name);
 
+    /// <summary>Returns those of a server's domains that the call names; null if it names none.</summary>
+    public IReadOnlyList<string>? ReadDomains(IReadOnlyList<string> all)
+    {
+        try
+        {
+            return (this[Parameter.Domains.Name] ?? this[Parameter.Domain.Name]) is { } text ? DomainChoice.Parse(text, all) : null;
+        }
+        catch (FormatException invalid)
+        {
+            throw Failure.Invalid($"{Parameter.Domains.Name}: {invalid.Message}");
+        }
+    }
+
     public bool IsSet(string name) =>
         bool.TryParse(this[name] ?? "false", out var isSet) ? isSet : throw Failure.Invalid($"{name}: must be true or false.");
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Massif.Admin;
+using Massif.Client;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -25,6 +26,15 @@ internal static class ToolServer
         with stats.
         """;
 
+    private const string SeveralDomains = """
+
+        This server has several domains, which keep their own events and alarms. Searches and lists cover all of them. Each event names
+        its domain in the field massif.domain, which queries can use, and each alarm and incident in domain.
+        """;
+
+    private const string NeedsAlarms = "This token may use only the tools search and fields. For the others, an administrator creates a "
+        + "token with: massif token create NAME --alarms";
+
     private static readonly ReadTool[] Tools =
     [
         SearchTools.Search, SearchTools.Fields, IncidentTools.List, IncidentTools.Show, AlarmTools.List, AlarmTools.Show,
@@ -36,9 +46,10 @@ internal static class ToolServer
     {
         var version = typeof(ToolServer).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion;
         options.ServerInfo = new() { Name = "massif", Title = "Massif", Version = version ?? "unknown" };
-        options.ServerInstructions = Instructions;
+        options.ServerInstructions = host.Domains.Count > 1 ? Instructions + SeveralDomains : Instructions;
         options.Capabilities = new() { Tools = new() };
-        options.Handlers.ListToolsHandler = (_, _) => new(new ListToolsResult { Tools = [.. Tools.Select(tool => tool.Describe())] });
+        options.Handlers.ListToolsHandler = (_, _) =>
+            new(new ListToolsResult { Tools = [.. Tools.Select(tool => tool.For(host.Domains).Describe())] });
         options.Handlers.CallToolHandler = (request, cancel) => new(CallAsync(host, request.Params, cancel));
     }
 
@@ -54,8 +65,8 @@ internal static class ToolServer
         end.CancelAfter(Timeout);
         try
         {
-            var call = new ToolCall(tool, request.Arguments?.AsEnumerable() ?? []);
-            return ResultOf(await host.RunAsync(call, caller => RunAsync(tool, caller, call, end.Token), end.Token), isError: false);
+            var call = new ToolCall(tool.For(host.Domains), request.Arguments?.AsEnumerable() ?? []);
+            return ResultOf(await host.RunAsync(call, callers => RunAsync(tool, callers, call, end.Token), end.Token), isError: false);
         }
         catch (Exception) when (end.IsCancellationRequested)
         {
@@ -70,12 +81,16 @@ internal static class ToolServer
         }
     }
 
-    private static async Task<ToolAnswer> RunAsync(ReadTool tool, Caller caller, ToolCall call, CancellationToken cancel) =>
-        tool.ReadsOnlyEvents || caller.ReadsAlarms
-            ? await tool.RunAsync(caller, call, cancel)
-            : throw Failure.NotDone(
-                "This token may use only the tools search and fields. For the others, an administrator creates a token with: "
-                + "massif token create NAME --alarms");
+    private static async Task<ToolAnswer> RunAsync(ReadTool tool, CallerSet callers, ToolCall call, CancellationToken cancel)
+    {
+        var allowed = callers.All.ToLookup(caller => tool.ReadsOnlyEvents || caller.ReadsAlarms);
+        var denied = allowed[false].Select(caller => new MissingDomain(caller.Name, NeedsAlarms));
+        callers = callers with { All = [.. allowed[true]], Missing = [.. callers.Missing, .. denied] };
+        if (callers.All.Count == 0) throw callers.FailureOf([]);
+        var answer = await tool.RunAsync(callers, call, cancel);
+        foreach (var domain in callers.Missing) answer.AddMissing(domain);
+        return answer;
+    }
 
     private static CallToolResult ResultOf(ToolAnswer answer, bool isError) =>
         new() { Content = [new TextContentBlock { Text = answer.ToString() }], IsError = isError };

@@ -174,17 +174,7 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider.GetRequiredService<AuditQueue>(), provider.GetRequiredService<VotingClient>(), options.Key,
             options.Team?.Directory, options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
-        services.AddSingleton(provider => new TokenAccess(
-            provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
-            options.Key?.Domain ?? options.Domain));
-        services.AddSingleton(provider => new ApiServer(
-            provider.GetRequiredService<TokenAccess>(),
-            new(options.Key, options.Home, tenant => ProposalsOf(options, tenant), options.Time)));
-        McpRoute.Add(services, (cores, readsAlarms) => new(cores, options.Key?.Domain ?? options.Domain, readsAlarms)
-        {
-            Home = options.Home,
-            ReadOwnRules = () => options.OwnRules,
-        });
+        TokenServices.Add(services, options, ProposalsOf);
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Mcp;
 
 namespace Massif.Cli;
@@ -15,7 +14,7 @@ internal static class McpCommand
             "input. The assistant can read the events, incidents, alarms, rules and proofs that this operator can. See " +
             "docs/detect/assistants.md.")
         {
-            OperatorAccess.DomainOption(), new TenantOption(),
+            DomainLocation.CreateRepeatedOption(), new TenantOption(),
         };
         command.SetAction(RunAsync);
         return command.WithExamples("massif mcp --domain /home/alice/massif", "massif mcp --tenant acme");
@@ -24,8 +23,9 @@ internal static class McpCommand
     private static async Task RunAsync(ParseResult parse, CancellationToken cancel)
     {
         // An invalid directory ends the command at once, but cores that are down fail only the calls.
-        (OperatorAccess.OpenSession(parse, DomainLocation.Of(parse)) ?? throw Failure.Invalid()).Dispose();
-        using var host = new OperatorHost(parse);
+        var sessions = OperatorAccess.OpenSessions(parse);
+        using var host = new OperatorHost(parse, sessions.Select(one => (one.Domain.Name, one.Home)));
+        foreach (var session in sessions) session.Dispose();
         await LineTransport.ServeAsync(host, CommandStreams.OpenInput(parse), parse.InvocationConfiguration.Output, cancel);
     }
 }

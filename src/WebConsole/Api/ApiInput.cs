@@ -20,11 +20,11 @@ internal static class ApiInput
     public static T ReadParameters<T>(HttpRequest request, string path)
         where T : class
     {
-        var names = ApiParameter.Of(typeof(T)).Where(one => !one.IsIn(path)).Select(one => one.Name).ToList();
+        var names = ApiParameter.Of(typeof(T)).Where(one => !one.IsIn(path)).Select(one => one.Name).Append(DomainItems.Name).ToList();
         foreach (var (name, values) in request.Query)
         {
             if (!names.Contains(name))
-                throw BadRequest($"Unknown parameter '{name}'. The parameters are: {string.Join(", ", names.DefaultIfEmpty("none"))}.");
+                throw BadRequest($"Unknown parameter '{name}'. The parameters are: {string.Join(", ", names)}.");
             if (values.Count > 1) throw BadRequest($"{name}: is given more than once.");
         }
 

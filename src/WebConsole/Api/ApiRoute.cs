@@ -22,6 +22,9 @@ internal sealed record ApiRoute(string Id, string Method, string Path, string? S
     /// <summary>Gets the record of its response.</summary>
     public Type Response { get; init; } = typeof(ActionResult);
 
+    /// <summary>Gets whether it works in one domain, which the parameter <see cref="DomainItems.Name"/> can choose.</summary>
+    public bool IsInOneDomain { get; init; }
+
     public Func<ApiCall, Task<object>> ServeAsync { get; init; } = null!;
 
     /// <summary>Returns this route with a handler that reads.</summary>
@@ -31,10 +34,12 @@ internal sealed record ApiRoute(string Id, string Method, string Path, string? S
         {
             Parameters = typeof(TParameters),
             Response = typeof(TResponse),
+            IsInOneDomain = true,
             ServeAsync = async call =>
             {
                 var parameters = ApiInput.ReadParameters<TParameters>(call.Http.Request, Path);
-                return await call.Access.RunAsync(call.Request, cores => read(call.ContextOf(cores), parameters, call.Cancel), call.Cancel);
+                return await call.Access.RunAsync(
+                    call.Request, [call.Domain], reach => read(call.ContextOf(reach.Granted[0]), parameters, call.Cancel), call.Cancel);
             },
         };
 
@@ -45,11 +50,14 @@ internal sealed record ApiRoute(string Id, string Method, string Path, string? S
         {
             Parameters = typeof(TParameters),
             Body = typeof(TBody) == typeof(Empty) ? null : typeof(TBody),
+            IsInOneDomain = true,
             ServeAsync = async call =>
             {
                 var parameters = ApiInput.ReadParameters<TParameters>(call.Http.Request, Path);
                 var body = await ApiInput.ReadBodyAsync<TBody>(call.Http.Request, call.Cancel);
-                var once = new IdempotentChange(call, plan(parameters, body), $"{Id} {ApiJson.Write(parameters)} {ApiJson.Write(body)}");
+                var (change, text) = (plan(parameters, body), $"{Id} {ApiJson.Write(parameters)} {ApiJson.Write(body)}");
+                var grant = (await call.Access.ReachAsync(call.Request, [call.Domain], call.Cancel)).Granted[0];
+                var once = new IdempotentChange(call, grant, change, text);
                 var result = await call.Access.InTurnAsync(call.Request, once.RunAsync, call.Cancel);
                 if (result.State == ActionResult.Proposed) call.Http.Response.StatusCode = StatusCodes.Status202Accepted;
                 return result;
@@ -57,21 +65,23 @@ internal sealed record ApiRoute(string Id, string Method, string Path, string? S
         };
 }
 
-/// <summary>A request whose token has the scope of its route.</summary>
-internal sealed record ApiCall(TokenRequest Request, TokenAccess Access, ApiSettings Settings, CancellationToken Cancel)
+/// <summary>A request whose token has the scope of its route. The settings are by the names of the domains.</summary>
+internal sealed record ApiCall(
+    TokenRequest Request, TokenAccess Access, IReadOnlyDictionary<string, ApiSettings> Settings, CancellationToken Cancel)
 {
     public HttpContext Http => Request.Context;
 
-    public TokenContext ContextOf(Client.VotingClient cores) => new(cores, Request, Settings);
+    /// <summary>Gets the domain of a route that works in one.</summary>
+    public string Domain { get; init; } = Access.Names[0];
+
+    public TokenContext ContextOf(TokenGrant grant) => new(grant, Http, Settings[grant.Domain.Name]);
 }
 
-/// <summary>What the API needs of its console.</summary>
+/// <summary>What the API needs of its console in one domain.</summary>
 /// <param name="Key">The key that signs; null in a console that decides nothing.</param>
-/// <param name="Home">The directory with the local rules and assets; null for none.</param>
 /// <param name="ProposalsOf">Returns where the proposals of a tenant wait; null if the console keeps none.</param>
 /// <param name="Time">The clock.</param>
-internal sealed record ApiSettings(
-    Access.SigningKey? Key, string? Home, Func<string, Access.ProposalFolder?> ProposalsOf, TimeProvider Time);
+internal sealed record ApiSettings(Access.SigningKey? Key, Func<string, Access.ProposalFolder?> ProposalsOf, TimeProvider Time);
 
 /// <summary>A change that a request asks for.</summary>
 /// <param name="Result">The response, without what only the cores know.</param>

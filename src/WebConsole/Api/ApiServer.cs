@@ -11,7 +11,7 @@ using static Microsoft.AspNetCore.Http.StatusCodes;
 namespace Massif.WebConsole.Api;
 
 /// <summary>Serves everything below <see cref="Gate.ApiPath"/>, which accepts a token and nothing else, and always returns JSON.</summary>
-internal sealed class ApiServer(TokenAccess access, ApiSettings settings)
+internal sealed class ApiServer(TokenAccess access, IReadOnlyDictionary<string, ApiSettings> settings)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
@@ -40,10 +40,10 @@ internal sealed class ApiServer(TokenAccess access, ApiSettings settings)
         try
         {
             var route = Find(context);
-            var request = await access.AuthenticateAsync(context, AcceptedTokens.Confirmed, end.Token);
-            if (route.Scope?.Replace("{name}", $"{context.Request.RouteValues["name"]}", StringComparison.Ordinal) is { } scope)
-                request.Require(scope);
-            var response = await route.ServeAsync(new(request, access, settings, end.Token));
+            var scope = route.Scope?.Replace("{name}", $"{context.Request.RouteValues["name"]}", StringComparison.Ordinal);
+            var request = await access.AuthenticateAsync(context, scope, AcceptedTokens.Confirmed, end.Token);
+            var call = new ApiCall(request, access, settings, end.Token);
+            var response = await (route.IsInOneDomain ? ServeInDomainAsync(route, call) : route.ServeAsync(call));
             await context.Response.WriteAsJsonAsync(response, ApiJson.Options, end.Token);
         }
         catch (QueryException failure)
@@ -62,6 +62,25 @@ internal sealed class ApiServer(TokenAccess access, ApiSettings settings)
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException && !context.Response.HasStarted)
         {
             await QueryException.Unavailable(failure.Message).SendAsync(context);
+        }
+    }
+
+    private async Task<object> ServeInDomainAsync(ApiRoute route, ApiCall call)
+    {
+        call = access.ReadDomains(call.Http.Request.Query[DomainItems.Name]) switch
+        {
+            null => call,
+            [var name] => call with { Domain = name },
+            _ => throw QueryException.BadRequest($"{DomainItems.Name}: this route works in one domain."),
+        };
+        if (!access.IsSeveral) return await route.ServeAsync(call);
+        try
+        {
+            return DomainItems.AddTo(await route.ServeAsync(call), call.Domain);
+        }
+        catch (Exception failure) when (failure is QueryException or OperationException)
+        {
+            throw (failure as QueryException ?? Translate((OperationException)failure)).In(call.Domain);
         }
     }
 

@@ -71,7 +71,7 @@ internal static class BlockRoutes
             Reason = body.Reason,
         };
         return new(ResultOf(request.Verb, range), (context, cancel) =>
-            context.Request.Context.Connection.RemoteIpAddress is { } own && range.Hits(AddressRange.Of(own))
+            context.Http.Connection.RemoteIpAddress is { } own && range.Hits(AddressRange.Of(own))
                 ? throw Failure.NotDone($"{range} could lock you out: this request comes from it.").WithCode(RejectionCodes.Invalid)
                 : CommandOperations.OrderAsync(context, request, cancel));
     }

@@ -85,7 +85,7 @@ internal static class IncidentRoutes
     private static async Task<(List<IncidentInfo>, AlarmWork, Query.Assets)> ReadAsync(
         TokenContext context, bool mergesFloods, CancellationToken cancel)
     {
-        var (cores, home) = (context.Cores, context.Settings.Home ?? "");
+        var (cores, home) = (context.Cores, context.Grant.Domain.Home ?? "");
         var (worked, ruled) = (cores.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(cores, home, cancel));
         var (list, work, rules) = (await cores.GetAlarmsAsync(cancel), await worked, await ruled);
         if (!list.Answered || !(work.Answered || context.IsRestricted)) throw context.Unknown("the incidents");
@@ -137,7 +137,7 @@ internal static class IncidentRoutes
         var items = (body.Events ?? []).Select(id => new CaseAttachment(id)).ToList();
         if (body.Search is not { } query)
             return (body.Since ?? body.Until) is null ? items : throw QueryException.BadRequest("A time range requires search.");
-        context.Request.Require(TokenScopes.EventsRead);
+        if (context.Grant.Check(TokenScopes.EventsRead) is { } lack) throw lack;
         return [.. items, CaseOperations.Search(query, TimeOf("since", body.Since) ?? defaultStart, TimeOf("until", body.Until))];
     }
 

@@ -13,9 +13,10 @@ namespace Massif.WebConsole.Api;
 /// <param name="Timezone">The zone of times without one, and of days.</param>
 /// <param name="Limit">Return only the first 1 to 10,000 rows.</param>
 /// <param name="Partial"><c>true</c> returns the available rows instead of an error.</param>
+/// <param name="Domain">The domains to search, separated by commas. Default: all of the console's that know the token.</param>
 internal sealed record QueryBody(
     string Query, string? Since = null, string? Until = null, string? Clock = null, string? Timezone = null, int? Limit = null,
-    string? Partial = null);
+    string? Partial = null, string? Domain = null);
 
 /// <summary>The routes that search events.</summary>
 internal static class QueryRoutes
@@ -31,11 +32,15 @@ internal static class QueryRoutes
 
     private static async Task<object> RunAsync(ApiCall call)
     {
-        var (request, access, settings, cancel) = call;
-        var parameters = await QueryParameters.ReadAsync(call.Http.Request, settings.Time.GetUtcNow(), cancel);
-        access.Record(
-            request, parameters.Query, ("since", $"{parameters.Since?.UtcDateTime:O}"), ("until", $"{parameters.Until?.UtcDateTime:O}"),
-            ("clock", parameters.Clock == SearchClock.Arrival ? SearchApi.ArrivalClock : null));
-        return await access.RunAsync(request, cores => new QueryRun(cores, parameters).RunAsync(cancel), cancel);
+        var (request, access, _, cancel) = call;
+        var parameters = await QueryParameters.ReadAsync(call.Http.Request, call.Settings[access.Names[0]].Time.GetUtcNow(), cancel);
+        var named = access.ReadDomains(parameters.Domains);
+        (string, string?)[] details =
+        [
+            ("since", $"{parameters.Since?.UtcDateTime:O}"), ("until", $"{parameters.Until?.UtcDateTime:O}"),
+            ("clock", parameters.Clock == SearchClock.Arrival ? SearchApi.ArrivalClock : null),
+        ];
+        await access.RecordAsync(request, named, parameters.Query, details, cancel);
+        return await access.RunAsync(request, named, reach => new QueryRun(reach, parameters).RunAsync(cancel), cancel);
     }
 }

@@ -3,27 +3,28 @@ using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Tokens;
+using Microsoft.AspNetCore.Http;
 using NSec.Cryptography;
 
 namespace Massif.WebConsole.Api;
 
 /// <summary>Runs operations for a token. The console signs, and the cores check the token's scopes.</summary>
-internal sealed class TokenContext(VotingClient cores, TokenRequest request, ApiSettings settings) : OperationContext
+internal sealed class TokenContext(TokenGrant grant, HttpContext http, ApiSettings settings) : OperationContext
 {
     public override DomainDescription? Domain => settings.Key?.Domain;
 
-    public override VotingClient Cores => cores;
+    public override VotingClient Cores { get; } = grant.Cores;
 
-    public override bool IsRestricted => request.Token.Channels.Count > 0;
+    public override bool IsRestricted => grant.Token.Channels.Count > 0;
 
-    public TokenRequest Request => request;
+    public TokenGrant Grant => grant;
 
-    public ApiSettings Settings => settings;
+    public HttpContext Http => http;
 
     protected override string StatusAdvice => "See: massif status";
 
     /// <summary>Returns a context whose decisions carry no idempotency key.</summary>
-    public TokenContext WithoutKey() => new(cores, request, settings);
+    public TokenContext WithoutKey() => new(grant, http, settings);
 
     /// <summary>Returns the console's key, and fails if the cores would not accept it for a token.</summary>
     public SigningKey RequireKey() =>
@@ -38,7 +39,7 @@ internal sealed class TokenContext(VotingClient cores, TokenRequest request, Api
     {
         var key = RequireKey();
         // A key of the provider names the tokens of a tenant with that tenant.
-        var (user, isTenants) = (request.Token.AsUser(), View!.Tenant.Operators.Any(one => one.Id == key.Id));
+        var (user, isTenants) = (grant.Token.AsUser(), View!.Tenant.Operators.Any(one => one.Id == key.Id));
         return ($"{key.Id}/{(isTenants ? user : DomainTenant.Qualify(Tenant, user))}", key.Key);
     }
 

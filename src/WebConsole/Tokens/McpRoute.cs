@@ -1,5 +1,4 @@
 using Massif.Admin;
-using Massif.Client;
 using Massif.Contracts;
 using Massif.Mcp;
 using Massif.WebConsole.Access;
@@ -13,16 +12,13 @@ namespace Massif.WebConsole.Tokens;
 /// <summary>Serves <see cref="Gate.McpPath"/>: the Model Context Protocol over Streamable HTTP, without sessions.</summary>
 internal static class McpRoute
 {
-    /// <summary>Returns the caller that a token is: its view of the cores, and whether it may read more than events.</summary>
-    public delegate Caller CallerFactory(VotingClient cores, bool readsAlarms);
-
-    public static void Add(IServiceCollection services, CallerFactory createCaller) => services.AddMcpServer().WithHttpTransport(http =>
+    public static void Add(IServiceCollection services) => services.AddMcpServer().WithHttpTransport(http =>
     {
         http.Stateless = true;
         http.ConfigureSessionOptions = (context, server, _) =>
         {
             var access = context.RequestServices.GetRequiredService<TokenAccess>();
-            ToolServer.Configure(server, new TokenHost(access, context.Features.GetRequiredFeature<TokenRequest>(), createCaller));
+            ToolServer.Configure(server, new TokenHost(access, context.Features.GetRequiredFeature<TokenRequest>()));
             return Task.CompletedTask;
         };
     });
@@ -50,8 +46,7 @@ internal static class McpRoute
 
             // A client can connect and list the tools while the cores are down. Each call of a tool needs their confirmation.
             var access = context.RequestServices.GetRequiredService<TokenAccess>();
-            var request = await access.AuthenticateAsync(context, AcceptedTokens.LastKnown, context.RequestAborted);
-            request.Require(TokenScopes.EventsRead);
+            var request = await access.AuthenticateAsync(context, TokenScopes.EventsRead, AcceptedTokens.LastKnown, context.RequestAborted);
             context.Features.Set(request);
             await next(context);
         }
@@ -66,15 +61,18 @@ internal static class McpRoute
         }
     }
 
-    private sealed class TokenHost(TokenAccess access, TokenRequest request, CallerFactory createCaller) : IToolHost
+    private sealed class TokenHost(TokenAccess access, TokenRequest request) : IToolHost
     {
-        public async Task<ToolAnswer> RunAsync(ToolCall call, Func<Caller, Task<ToolAnswer>> run, CancellationToken cancel)
+        public IReadOnlyList<string> Domains => access.Names;
+
+        public async Task<ToolAnswer> RunAsync(ToolCall call, Func<CallerSet, Task<ToolAnswer>> run, CancellationToken cancel)
         {
             var others = call.Arguments.Where(one => one.Key != "query").Select(one => (one.Key, (string?)one.Value));
-            access.Record(request, call["query"] ?? "", others.Prepend(("tool", call.Tool)));
+            var named = call.ReadDomains(Domains);
             try
             {
-                return await access.RunAsync(request, cores => run(CallerOf(cores)), cancel);
+                await access.RecordAsync(request, named, call["query"] ?? "", [("tool", call.Tool), .. others], cancel);
+                return await access.RunAsync(request, named, reach => run(CallersOf(reach)), cancel);
             }
             catch (QueryException failure)
             {
@@ -82,6 +80,14 @@ internal static class McpRoute
             }
         }
 
-        private Caller CallerOf(VotingClient cores) => createCaller(cores, request.Token.Has(TokenScopes.AlarmsRead));
+        private static CallerSet CallersOf(TokenReach reach) =>
+            new([.. reach.Granted.Select(CallerOf)], [.. reach.LeftOut.Select(one => one.Domain)], reach.IsSeveral);
+
+        private static Caller CallerOf(TokenGrant grant) =>
+            new(grant.Cores, grant.Domain.Description, grant.Token.Has(TokenScopes.AlarmsRead))
+            {
+                Home = grant.Domain.Home,
+                ReadOwnRules = () => grant.Domain.OwnRules,
+            };
     }
 }

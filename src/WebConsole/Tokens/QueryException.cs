@@ -10,6 +10,18 @@ internal sealed class QueryException(int status, string code, string message) : 
 
     public string Code => code;
 
+    /// <summary>Gets the audit record of a failed authentication; null for any other failure.</summary>
+    public (string? User, string Reason)? Audit { get; init; }
+
+    public bool IsUnavailable => status == StatusCodes.Status503ServiceUnavailable;
+
+    private bool NamesDomain { get; init; }
+
+    public static QueryException Unauthorized(string? user, string reason, string message) =>
+        new(StatusCodes.Status401Unauthorized, "unauthorized", message) { Audit = (user, reason) };
+
+    public static QueryException Forbidden(string message) => new(StatusCodes.Status403Forbidden, "forbidden", message);
+
     public static QueryException BadRequest(string message) => new(StatusCodes.Status400BadRequest, "bad_request", message);
 
     public static QueryException NotFound(string message) => new(StatusCodes.Status404NotFound, "not_found", message);
@@ -17,6 +29,10 @@ internal sealed class QueryException(int status, string code, string message) : 
     public static QueryException Unavailable(string message) => new(StatusCodes.Status503ServiceUnavailable, "unavailable", message);
 
     public static QueryException TimedOut(string message) => new(StatusCodes.Status504GatewayTimeout, "timeout", message);
+
+    /// <summary>Returns the same failure with the name of one of several domains, unless it has one.</summary>
+    public QueryException In(string domain) =>
+        NamesDomain ? this : new(status, code, $"{domain}: {Message}") { Audit = Audit, NamesDomain = true };
 
     public Task SendAsync(HttpContext context)
     {

@@ -17,11 +17,14 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
 
     private const int QueryLengthMax = 8_192;
 
-    private static readonly string[] Names = ["query", "since", "until", "clock", "timezone", "limit", "partial"];
+    private static readonly string[] Names = ["query", "since", "until", "clock", "timezone", "limit", "partial", "domain"];
 
     public SearchClock Clock { get; private init; }
 
     public TimeZoneInfo? Zone { get; private init; }
+
+    /// <summary>Gets the names of the domains, separated by commas; null for all.</summary>
+    public string? Domains { get; private init; }
 
     /// <exception cref="QueryException">One is invalid, repeated or unknown. Ignoring it would answer another question.</exception>
     public static async Task<QueryParameters> ReadAsync(HttpRequest request, DateTimeOffset now, CancellationToken cancel)
@@ -53,7 +56,7 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
             _ => throw BadRequest(Invariant($"limit: must be a number from 1 to {RowsMax}.")),
         };
         return bool.TryParse(given.GetValueOrDefault("partial") ?? "false", out var partial)
-            ? new(query, since, until, limit, partial) { Clock = clock, Zone = zone }
+            ? new(query, since, until, limit, partial) { Clock = clock, Zone = zone, Domains = given.GetValueOrDefault("domain") }
             : throw BadRequest("partial: must be true or false.");
 
         DateTimeOffset? Time(string name) => given.GetValueOrDefault(name) switch

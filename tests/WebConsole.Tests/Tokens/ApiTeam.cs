@@ -13,9 +13,10 @@ internal sealed class ApiTeam(TestTeam team) : IAsyncDisposable
 
     public HttpClient Http { get; } = team.NewBrowser();
 
-    public static async Task<ApiTeam> StartAsync(ApprovalRules? approvals = null, Archive.EventArchive? archive = null)
+    public static async Task<ApiTeam> StartAsync(
+        ApprovalRules? approvals = null, Archive.EventArchive? archive = null, string name = "test")
     {
-        var api = new ApiTeam(await TestTeam.StartAsync(archive: archive, approvals: approvals));
+        var api = new ApiTeam(await TestTeam.StartAsync(archive: archive, approvals: approvals, name: name));
         foreach (var replica in api.Team.Replicas.Replicas) replica.ListsOrderedAlarms = true;
         api.Team.Decide(DecisionKind.Intel, $"{new IntelEdit("ours", "", [])}");
         api.UseNewToken("soar", [.. TokenScopes.All]);
@@ -40,12 +41,16 @@ internal sealed class ApiTeam(TestTeam team) : IAsyncDisposable
     });
 
     /// <summary>Sends a request such as <c>GET /alarms</c>, and returns the JSON of a response with the expected status.</summary>
-    public async Task<JsonElement> CallAsync(string line, string? body = null, int status = 200, string? key = null)
+    public Task<JsonElement> CallAsync(string line, string? body = null, int status = 200, string? key = null) =>
+        CallAsync(Http, line, body, status, key);
+
+    /// <summary>The same, with the client of another console.</summary>
+    public static async Task<JsonElement> CallAsync(HttpClient http, string line, string? body = null, int status = 200, string? key = null)
     {
-        using var request = new HttpRequestMessage(new(line.Split(' ')[0]), $"/api/v1{line.Split(' ')[1]}");
+        using var request = new HttpRequestMessage(new(line.Split(' ')[0]), $"/api/v1{line.Split(' ', 2)[1]}");
         if (body is not null) request.Content = new StringContent(body, Encoding.UTF8, "application/json");
         if (key is not null) request.Headers.Add("Idempotency-Key", key);
-        using var response = await Http.SendAsync(request);
+        using var response = await http.SendAsync(request);
         var text = await response.Content.ReadAsStringAsync();
         Assert.True((int)response.StatusCode == status, $"{line}: {(int)response.StatusCode} {text}");
         Assert.Equal("application/json", response.Content.Headers.ContentType?.MediaType);

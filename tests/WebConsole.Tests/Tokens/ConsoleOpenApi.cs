@@ -38,6 +38,9 @@ internal sealed class ConsoleOpenApi
         Add(nameof(CommandRecord), "enforcement", "`enforced`, `partial`, `not_enforced` or `unknown`. Absent unless it is ordered.");
         Add(nameof(CommandPlace), "enforcement", "The same at this edge.");
         Add(nameof(CommandPlace), "enforcement_detail", "What enforces it, or why that is not confirmed.");
+        foreach (var schema in ApiServer.Routes.Where(route => route.IsInOneDomain).Select(route => SchemaNameOf(route.Response))
+            .Concat([nameof(CommandRecord), nameof(IntelMatch)]))
+            Add(schema, DomainItems.Name, "Its domain. Absent if the console has only one.");
         document["components"] = new JsonObject
         {
             ["securitySchemes"] = new JsonObject { ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer" } },
@@ -45,6 +48,8 @@ internal sealed class ConsoleOpenApi
         };
         Downgrade(schemas);
         return document.ToJsonString(new() { WriteIndented = true, Encoder = ApiJson.Options.Encoder }) + "\n";
+
+        static string SchemaNameOf(Type type) => (type.IsGenericType ? type.GenericTypeArguments[0] : type).Name;
 
         void Add(string schema, string member, string description) =>
             schemas[schema]!["properties"]![member] = new JsonObject { ["type"] = "string", ["description"] = description };
@@ -60,10 +65,10 @@ internal sealed class ConsoleOpenApi
         foreach (var (_, value) in all) Downgrade(value);
     }
 
-    private static JsonObject Header(string name, string description) => new()
+    private static JsonObject Text(string name, string description, string place = "header") => new()
     {
         ["name"] = name,
-        ["in"] = "header",
+        ["in"] = place,
         ["description"] = description,
         ["schema"] = new JsonObject { ["type"] = "string" },
     };
@@ -74,11 +79,12 @@ internal sealed class ConsoleOpenApi
         var responses = new JsonObject { ["200"] = Json("Success.", route.Response) };
         if (route.Response == typeof(ActionResult))
         {
-            parameters.Add(Header(IdempotentChange.Header, "A retry with this text within 24 hours gets the same response."));
+            parameters.Add(Text(IdempotentChange.Header, "A retry with this text within 24 hours gets the same response."));
             responses["202"] = Json("It awaits approval.", route.Response);
         }
 
-        parameters.Add(Header(ApiEndpoint.TenantHeader, "The tenant of the token, on the provider's console."));
+        parameters.Add(Text(ApiEndpoint.TenantHeader, "The tenant of the token, on the provider's console."));
+        if (route.IsInOneDomain) parameters.Add(Text(DomainItems.Name, "The domain. Default: the console's own.", "query"));
         responses["default"] = Json("The request failed.", typeof(ErrorBody));
         var operation = new JsonObject
         {
