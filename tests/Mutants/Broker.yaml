@@ -139,6 +139,16 @@
   violates: [SameSequence]
   seed: 0
 
+- name: An urgent reply overtakes its cause (B11)
+  patches:
+    - file: src/Broker/Sessions/SessionReader.cs
+      find: 'overtakes || isUrgentFirst'
+      replace: 'urgent.Block is not null'
+  scenario: Causal
+  replicas: 4
+  violates: [Causal]
+  seed: 0
+
 - name: A forbidden message is retained (B12)
   patches:
     - file: src/Replicated/Topics/AgreedTopics.cs

@@ -11,6 +11,14 @@ internal sealed class BrokerLies(ILinks links, Prng prng)
 {
     private readonly Dictionary<Digest, SignedRegister> _oldest = [];
 
+    /// <summary>Returns the lie of a Byzantine core, which tells these to gateways.</summary>
+    public static Lie Create(ByzantineLinks links, Prng liar)
+    {
+        var lies = new BrokerLies(links.Inner, liar);
+        return (to, frame) =>
+            links.Core.Domain[to].Role == NodeRole.Gateway ? links.ToGateways.TrySend(to, lies.Replace(to, frame)) : null;
+    }
+
     /// <summary>Returns what to send instead of a frame, and sometimes sends a forged message first.</summary>
     public ReadOnlyMemory<byte> Replace(NodeIndex to, ReadOnlyMemory<byte> frame)
     {

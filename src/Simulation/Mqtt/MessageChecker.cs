@@ -7,7 +7,7 @@ internal readonly record struct Publication(string Client, string Topic, string 
 internal readonly record struct ReceivedMessage(Publication Message, string Id, ulong Position);
 
 /// <summary>Compares what subscribers receive with what was published, and with each other.</summary>
-internal sealed class MessageChecker(Trace trace)
+internal sealed class MessageChecker(Trace trace) : IMessageObserver
 {
     private readonly HashSet<Publication> _published = [], _acknowledged = [];
     private readonly List<ReceivedMessage> _sequence = [];

@@ -6,7 +6,7 @@ using MQTTnet.Protocol;
 namespace Massif.Simulation.Mqtt;
 
 /// <summary>Publishes at QoS 1, and resends unacknowledged messages on each new connection.</summary>
-internal sealed class SimulatedPublisher(string name, Func<SimulatedConnection?> connect, MessageChecker checker)
+internal sealed class SimulatedPublisher(string name, Func<SimulatedConnection?> connect, IMessageObserver checker)
     : SimulatedClient(name, isPersistent: false, connect)
 {
     private readonly SortedDictionary<ushort, Publication> _pending = [];

@@ -6,7 +6,7 @@ using MQTTnet.Protocol;
 namespace Massif.Simulation.Mqtt;
 
 /// <summary>Subscribes to all topics once, and relies on its persistent session from then on.</summary>
-internal sealed class SimulatedSubscriber(string name, Func<SimulatedConnection?> connect, MessageChecker checker)
+internal sealed class SimulatedSubscriber(string name, Func<SimulatedConnection?> connect, IMessageObserver checker)
     : SimulatedClient(name, isPersistent: true, connect)
 {
     public bool IsSubscribed { get; private set; }

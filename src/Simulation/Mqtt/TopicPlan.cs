@@ -20,15 +20,15 @@ internal static class TopicPlan
 
     public static TopicDecision Revocation { get; } = new([], [new(TopicAction.Revoke, Bulk, Subscribe: [Revoked])]);
 
-    /// <summary>Returns the first decision. Only the given edge may pass on messages of <see cref="Bulk"/>.</summary>
-    public static TopicDecision Creation(string edge) => new(
+    /// <summary>Returns the first decision. Only the given edges may pass on messages of <see cref="Bulk"/>.</summary>
+    public static TopicDecision Creation(string[] edges, TopicOrder? urgentOrder = null) => new(
         [
             .. Publishers.Concat(Subscribers).Select(name =>
                 new ClientEdit(TopicAction.Add, name, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name))))),
         ],
         [
-            new(TopicAction.Add, Bulk, Publishers, Subscribers, Edges: [edge]),
-            new(TopicAction.Add, Urgent, Publishers, Subscribers, Channel: "urgent"),
+            new(TopicAction.Add, Bulk, Publishers, Subscribers, Edges: edges),
+            new(TopicAction.Add, Urgent, Publishers, Subscribers, Channel: "urgent", Order: urgentOrder),
             new(TopicAction.Add, Hashed, Publishers, Subscribers, Protect: TopicProtection.Hash),
             new(TopicAction.Add, Crash, Publishers, Subscribers, Order: TopicOrder.None, Tolerate: TopicTolerance.Crash),
         ]);

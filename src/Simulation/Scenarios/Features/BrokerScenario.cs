@@ -48,10 +48,14 @@ internal sealed class BrokerScenario : Driver
     /// <summary>Gets whether it is time for the revocation and the epoch change.</summary>
     private bool IsMidway => _checker.Published >= _messages / 3;
 
-    public static RunPlan Draw(RunSettings settings, Prng prng, int messages)
+    public static RunPlan Draw(RunSettings settings, Prng prng, int messages) =>
+        DrawFaults(settings, prng).WithDriver("broker", (world, choices) => new BrokerScenario(world, choices, messages));
+
+    /// <summary>Returns a plan with two gateways and no clients yet.</summary>
+    public static RunPlan DrawFaults(RunSettings settings, Prng prng)
     {
         var plan = Workloads.DrawBatches(settings, prng).WithDescribableConstants();
-        return plan.WithDriver("broker", (world, choices) => new BrokerScenario(world, choices, messages)) with
+        return plan with
         {
             Workload = Workload.Messages,
             HasUrgentChannel = true,
@@ -66,12 +70,7 @@ internal sealed class BrokerScenario : Driver
         };
     }
 
-    public override Lie CreateLie(ByzantineLinks links, Prng liar)
-    {
-        var lies = new BrokerLies(links.Inner, liar);
-        return (to, frame) =>
-            links.Core.Domain[to].Role == NodeRole.Gateway ? links.ToGateways.TrySend(to, lies.Replace(to, frame)) : null;
-    }
+    public override Lie CreateLie(ByzantineLinks links, Prng liar) => BrokerLies.Create(links, liar);
 
     public override void OnOperatorTurn() => _world.Administration.Submit(NextDecision());
 
@@ -97,7 +96,7 @@ internal sealed class BrokerScenario : Driver
     {
         if (_checker.RevokedAt is not null || (_hasTopics && !IsMidway)) return null;
         if (_decision?.Epoch == _world.Domain.Epoch) return _decision;
-        var edits = _hasTopics ? TopicPlan.Revocation : TopicPlan.Creation(_edges[0].Name);
+        var edits = _hasTopics ? TopicPlan.Revocation : TopicPlan.Creation([_edges[0].Name]);
         return _decision = _world.Kit.SignInRun(_world.Domain, TopicTable.DecisionKind, ++_signatures, edits.ToString());
     }
 

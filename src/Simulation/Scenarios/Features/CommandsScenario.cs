@@ -8,7 +8,8 @@ internal static class CommandsScenario
         "Commands",
         "As Lines, and operators order, approve and undo commands to edges. Byzantine replicas sign other states, send "
             + "old ones and claim other times.",
-        (settings, prng) => AddTo(Workloads.DrawLines(settings, prng), prng).AtAnyLevel(settings.Seed));
+        (settings, prng) => AddTo(Workloads.DrawLines(settings, prng), prng).AtAnyLevel(settings.Seed)
+            .WithDriver("causes", (world, _) => new CommandCauseChecker(world, () => world.Outputs.Feed)));
 
     /// <summary>Adds commands to a plan with lines. Their times are seconds and minutes, so the run and its faults last longer.</summary>
     public static RunPlan AddTo(RunPlan plan, Prng parent)

@@ -23,7 +23,10 @@ internal sealed class BrokerProcess(DomainWorld world, int index, BrokerEdge edg
 
     public BrokerHost? Broker => _broker?.Host;
 
-    string IEdgeLink.Edge => edge.Name;
+    /// <summary>Gets or sets the edge to which it passes messages. Set it only before the run begins.</summary>
+    public BrokerEdge Edge { get; set; } = edge;
+
+    string IEdgeLink.Edge => Edge.Name;
 
     protected override Instant? NextDeadline => _host?.NextDeadline;
 
@@ -40,12 +43,12 @@ internal sealed class BrokerProcess(DomainWorld world, int index, BrokerEdge edg
     /// <summary>Passes the queued bundles to the edge. After its restart, those that were not acknowledged are resent.</summary>
     public void Transmit()
     {
-        if (!edge.Alive) return;
-        if (_edgeIncarnation != edge.Incarnation) (_edgeIncarnation, _sent) = (edge.Incarnation, _durable);
+        if (!Edge.Alive) return;
+        if (_edgeIncarnation != Edge.Incarnation) (_edgeIncarnation, _sent) = (Edge.Incarnation, _durable);
         while (_sent < _bundles.Count)
         {
             var (sender, count) = (_host, ++_sent);
-            edge.Publish(_bundles[count - 1], () =>
+            Edge.Publish(_bundles[count - 1], () =>
             {
                 if (_host != sender) return;
                 _durable = count;
