@@ -64,6 +64,24 @@ internal sealed class OwnNetwork : IDisposable
         return new(machine.Name, AddressOf(14), Switch, Port);
     }
 
+    /// <summary>Adds a machine that is not on the switch, but on a second /24 with the interface eth1 of some machines.</summary>
+    public async Task<OwnMachine> AddOuterNetworkAsync(string address, IEnumerable<(OwnMachine Machine, string Address)> dualHomed)
+    {
+        var name = $"{Switch}-outer";
+        await AddNamespaceAsync(name);
+        await IpAsync("-n", name, "link", "set", "lo", "up");
+        await IpAsync("-n", name, "link", "add", "switch", "up", "type", "bridge");
+        await IpAsync("-n", name, "addr", "add", $"{address}/24", "dev", "switch");
+        foreach (var (number, (machine, second)) in dualHomed.Index())
+        {
+            await IpAsync("-n", machine.Name, "link", "add", "eth1", "up", "type", "veth", "peer", "name", $"port{number}", "netns", name);
+            await IpAsync("-n", name, "link", "set", $"port{number}", "master", "switch", "up");
+            await IpAsync("-n", machine.Name, "addr", "add", $"{second}/24", "dev", "eth1");
+        }
+
+        return new(name, address, name, "switch");
+    }
+
     /// <summary>Removes everything. The processes of its machines must have ended.</summary>
     public void Dispose()
     {
