@@ -59,6 +59,13 @@ internal sealed class IncidentIds : IWorkChoice
         }
 
         var now = TimeProvider.System.GetUtcNow();
+        if (verb is AlarmVerb.Acknowledge or AlarmVerb.Snooze && found.Find(IsClosed) is { } closed)
+        {
+            // These would reopen it, and delete the verdict of whoever closed it meanwhile.
+            say($"{closed.Id} is closed. Nothing was changed. Reopen it first: massif incident reopen");
+            return null;
+        }
+
         var alarms = found.SelectMany(one => IncidentInfo.AlarmsFor(verb, one, work, now)).Distinct().ToList();
         var chosen = new ChosenAlarms(found.Select(one => one.Id).Distinct(), alarms);
         if (parse.GetValue(_before) is not { } before) return chosen;
@@ -68,6 +75,8 @@ internal sealed class IncidentIds : IWorkChoice
         if (alarms.RemoveAll(later.Contains) is > 0 and var left)
             say($"Skipped because of events since {Rfc3339.ToString(end)[..19]}Z: {left} {(left == 1 ? "alarm" : "alarms")}");
         return alarms.Count > 0 ? chosen : null;
+
+        bool IsClosed(Incident incident) => incident.Alarms.All(alarm => work.StateOf(alarm.Id, now) == AlarmState.Closed);
     }
 
     private static Argument<string[]> MakeIds()

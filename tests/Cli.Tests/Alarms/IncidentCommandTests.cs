@@ -93,6 +93,20 @@ public sealed class IncidentCommandTests : OperatorCommands
     }
 
     [Fact]
+    public async Task A_closed_incident_keeps_its_verdict_until_it_is_reopened()
+    {
+        Begin();
+        var (first, _) = await EarlierAsync();
+        await DoAsync("incident", "close", first, "--verdict", "false-positive");
+        var refusal = (1, "", $"{first} is closed. Nothing was changed. Reopen it first: massif incident reopen\n");
+        Assert.Equal(refusal, await DoAsync("incident", "ack", first));
+        Assert.Equal(refusal, await DoAsync("incident", "snooze", first, "--for", "1h"));
+        Assert.Contains("\nstate     closed\nverdict   false", (await DoAsync("alarm", "show", first)).Output, StringComparison.Ordinal);
+        await DoAsync("incident", "reopen", first);
+        Assert.Equal(0, (await DoAsync("incident", "ack", first)).Code);
+    }
+
+    [Fact]
     public async Task What_came_after_somebody_looked_is_not_closed()
     {
         Begin();
