@@ -8,7 +8,8 @@ namespace Massif.Cli.Tests;
 
 /// <summary>Runs commands of an operator in a directory created by <c>massif init</c>, with replicas that have their real API.</summary>
 /// <param name="alarmsKept">How many alarms the replicas keep.</param>
-public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsKept) : IAsyncLifetime, IDisposable
+/// <param name="name">The name of the domain.</param>
+public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsKept, string name = "massif") : IAsyncLifetime, IDisposable
 {
     protected const int AlarmsKept = 50;
     /// <summary>Gets a directory for files of the test.</summary>
@@ -28,7 +29,7 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
         using (var ports = new FreePorts())
         {
             var options = new DomainMakerOptions { RulesText = "", Address = OwnAddress.Value.ToString(), PickPort = ports.Next };
-            Assert.Empty(DomainMaker.Create(DomainDirectory, options));
+            Assert.Empty(DomainMaker.Create(DomainDirectory, options with { Name = name }));
         }
 
         foreach (var i in Enumerable.Range(0, 4))

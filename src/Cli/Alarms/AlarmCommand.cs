@@ -36,7 +36,7 @@ internal static class AlarmCommand
 
     private static Command CreateList()
     {
-        var domain = OperatorAccess.DomainOption();
+        var domain = DomainLocation.CreateRepeatedOption();
         var timeout = OperatorAccess.TimeoutOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per line, exactly as the replicas sent it." };
         var all = new Option<bool>("--all") { Description = "Include closed and snoozed alarms." };
@@ -47,10 +47,8 @@ internal static class AlarmCommand
         };
         var command = new Command(
             "ls",
-            "List open alarms, oldest first. Closed and snoozed alarms are omitted. Replicas keep 65,536 alarm revisions. Beyond that, " +
-            "they evict alarms of the edge and rule that have the most, evicting alarms under triage last; the number evicted is " +
-            "reported on standard error.\n\n" +
-            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
+            "List open alarms, oldest first. Closed and snoozed alarms are omitted.\n\n" +
+            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas of a domain responded.")
         {
             domain, timeout, severity, about, all, json, cases,
             new TenantOption(allowsAll: true),

@@ -32,7 +32,7 @@ internal static class IncidentCommand
 
     private static Command CreateList()
     {
-        var (domain, timeout, json) = (OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(), JsonOption());
+        var (domain, timeout, json) = (DomainLocation.CreateRepeatedOption(), OperatorAccess.TimeoutOption(), JsonOption());
         var since = PastTime.Option(
             "--since", "List only incidents active after this time: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
         var until = PastTime.Option("--until", "List only incidents that began before this time, in the same forms.");
@@ -44,7 +44,7 @@ internal static class IncidentCommand
         var command = new Command(
             "ls",
             "List open incidents, highest risk first. Closed and snoozed incidents are omitted.\n\n" +
-            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
+            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas of a domain responded.")
         {
             domain, timeout, since, until, severity, about, owner, mine, unassigned, all, json, new TenantOption(allowsAll: true),
         };
@@ -54,18 +54,22 @@ internal static class IncidentCommand
             if (from >= to) throw Failure.Invalid("--since must be before --until.");
             if (new Option[] { owner, mine, unassigned }.Count(option => parse.GetResult(option) is { Implicit: false }) > 1)
                 throw Failure.Invalid("Specify only one of --owner, --mine and --unassigned.");
-            using var client = await OperatorAccess.ConnectAsync(parse, cancel);
-            var assignee = parse.GetValue(mine) ? OperatorAccess.IdIn(client.Options.Certificate)
-                : parse.GetValue(unassigned) ? IncidentFilter.Nobody
-                : parse.GetValue(owner);
+            using var connected = await OperatorAccess.ConnectAllAsync(parse, cancel);
+            var assignee = parse.GetValue(unassigned) ? IncidentFilter.Nobody : parse.GetValue(owner);
             var filter = new IncidentFilter { About = parse.GetValue(about), Since = from, Until = to, Owner = assignee };
-            var (tenants, errors) = await KnownIncidents.AskChosenAsync(parse, client, mergesFloods: filter.About is null, cancel);
-            if (assignee is not null && tenants.Exists(known => !known.Work.Answered))
-                throw Failure.NotDone("Without the triage state, incidents cannot be selected by owner.");
+            var (tenants, errors) = await KnownIncidents.AskChosenAsync(
+                parse, ListedDomain.AllOf(parse, connected.Set), mergesFloods: filter.About is null, cancel);
+            if (assignee is not null || parse.GetValue(mine))
+            {
+                errors.AddRange(tenants.Where(known => !known.Work.Answered)
+                    .Select(known => known.Domain.Qualify("Without the triage state, incidents cannot be selected by owner.")).Distinct());
+                tenants.RemoveAll(known => !known.Work.Answered);
+            }
+
             var now = TimeProvider.System.GetUtcNow();
-            var listed = tenants.SelectMany(known => known.Incidents.Select(info => (Info: info, Known: known)))
+            var listed = tenants
+                .SelectMany(known => known.Incidents.Where(FilterIn(known).Holds).Select(info => (Info: info, Known: known)))
                 .Where(one => AlarmChoice.Fits(parse.GetValue(severity), YamlMap.Word(one.Info.Incident.Severity)))
-                .Where(one => filter.Holds(one.Info))
                 .OrderBy(one => IncidentFilter.RankOf(one.Info.Incident, now))
                 .ToList();
             var shown = listed.FindAll(one => parse.GetValue(all) || one.Info.NeedsWork);
@@ -86,6 +90,10 @@ internal static class IncidentCommand
             }
 
             if (errors.Count > 0) throw Failure.NotDone(errors);
+
+            // An operator can have another name in each domain.
+            IncidentFilter FilterIn(KnownIncidents known) =>
+                parse.GetValue(mine) ? filter with { Owner = OperatorAccess.IdIn(known.Cores.Options.Certificate) } : filter;
         });
         return command.WithExamples(
             "massif incident ls --since 24h --severity high critical",
@@ -99,8 +107,7 @@ internal static class IncidentCommand
         var id = IncidentIds.One();
         var command = new Command(
             "show",
-            "Show an incident in detail. Prints who is involved, what happened with the log lines that show it, the owner, notes, " +
-            "actions, attachments, blocks and kept records, and what to do next.\n\n" +
+            "Show an incident with its log lines, its case and what to do next.\n\n" +
             "Exit status:\n0: Success.\n1: The incident does not exist, or fewer than f + 1 replicas responded.")
         {
             id, domain, timeout, json,
@@ -128,32 +135,37 @@ internal static class IncidentCommand
 /// <param name="Assets">What the machines are worth.</param>
 /// <param name="Work">What people did with the alarms.</param>
 /// <param name="Rules">What people should know of the rules.</param>
-/// <param name="Cores">The cores.</param>
+/// <param name="Cores">The cores, in the tenant of the incidents.</param>
+/// <param name="Domain">Their domain.</param>
 internal sealed record KnownIncidents(
-    IReadOnlyList<IncidentInfo> Incidents, Assets Assets, AlarmWork Work, RuleFacts Rules, VotingClient Cores)
+    IReadOnlyList<IncidentInfo> Incidents, Assets Assets, AlarmWork Work, RuleFacts Rules, VotingClient Cores, ListedDomain Domain)
 {
     public string Tenant => Cores.Options.Tenant;
 
     /// <summary>Returns the incidents of the tenants that the command line chooses, and an error for each that cannot be read.</summary>
     public static async Task<(List<KnownIncidents> Tenants, List<string> Errors)> AskChosenAsync(
-        ParseResult parse, VotingClient client, bool mergesFloods, CancellationToken cancel)
+        ParseResult parse, IReadOnlyList<ListedDomain> domains, bool mergesFloods, CancellationToken cancel)
     {
-        if (!TenantOption.IsAll(parse)) return ([await AskAsync(parse, client, cancel, mergesFloods)], []);
+        var isOfAll = TenantOption.IsAll(parse);
+        if (!isOfAll && domains is [var only]) return ([await AskAsync(parse, only.Client, cancel, mergesFloods)], []);
         var (notes, errors) = (new ConcurrentQueue<string>(), new ConcurrentQueue<string>());
-        var tenants = await client.InAllTenants().ReadEachAsync(TryAskAsync, cancel);
+        var tenants = await Task.WhenAll(domains.Select(domain =>
+            (isOfAll ? domain.Client.InAllTenants() : [domain.Client]).ReadEachAsync(one => TryAskAsync(domain, one), cancel)));
         foreach (var note in notes.Order(StringComparer.Ordinal)) await parse.InvocationConfiguration.Error.WriteLineAsync(note);
-        return ([.. tenants.OfType<KnownIncidents>()], [.. errors.Order(StringComparer.Ordinal)]);
+        return ([.. tenants.SelectMany(own => own).OfType<KnownIncidents>()], [.. errors.Order(StringComparer.Ordinal)]);
 
-        async Task<KnownIncidents?> TryAskAsync(VotingClient one)
+        async Task<KnownIncidents?> TryAskAsync(ListedDomain domain, VotingClient one)
         {
             var tenant = one.Options.Tenant;
             try
             {
-                return await ReadAsync(parse, one, mergesFloods, note => notes.Enqueue($"{tenant}: {note}"), cancel);
+                return await ReadAsync(
+                    domain, one, mergesFloods, note => notes.Enqueue(domain.Qualify(isOfAll ? $"{tenant}: {note}" : note)), cancel);
             }
             catch (OperationException failure)
             {
-                errors.Enqueue($"The incidents of the tenant {tenant} are missing. {failure.Message}");
+                var whose = isOfAll ? $" of the tenant {tenant}" : "";
+                errors.Enqueue(domain.Qualify($"The incidents{whose} are missing. {failure.Message}"));
                 return null;
             }
         }
@@ -161,12 +173,12 @@ internal sealed record KnownIncidents(
 
     public static Task<KnownIncidents> AskAsync(
         ParseResult parse, VotingClient client, CancellationToken cancel, bool mergesFloods = true) =>
-        ReadAsync(parse, client, mergesFloods, parse.InvocationConfiguration.Error.WriteLine, cancel);
+        ReadAsync(new("", DomainLocation.Of(parse), client), client, mergesFloods, parse.InvocationConfiguration.Error.WriteLine, cancel);
 
     private static async Task<KnownIncidents> ReadAsync(
-        ParseResult parse, VotingClient client, bool mergesFloods, Action<string> say, CancellationToken cancel)
+        ListedDomain domain, VotingClient client, bool mergesFloods, Action<string> say, CancellationToken cancel)
     {
-        var directory = DomainLocation.Of(parse);
+        var directory = domain.Directory;
         var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
         var list = await client.GetAlarmsAsync(cancel);
         var (work, rules) = (await worked, await ruled);
@@ -187,7 +199,7 @@ internal sealed record KnownIncidents(
 
         var (incidents, gap) = await IncidentListing.ReadAsync(client, list, work, rules, assets, mergesFloods, cancel);
         if (gap is not null) say(gap);
-        return new(incidents, assets, work, rules, client);
+        return new(incidents, assets, work, rules, client, domain);
     }
 
     public async Task<IncidentInfo> FindAsync(string id, CancellationToken cancel)

@@ -28,11 +28,12 @@ internal static partial class IncidentView
     public static void PrintList(ParseResult parse, IEnumerable<(IncidentInfo Info, KnownIncidents Known)> incidents)
     {
         var isOfAll = TenantOption.IsAll(parse);
-        var table = new TextTable("TENANT", "RISK", "SEVERITY", "STATE", "WHO", "LAST", "ALARMS", "TITLE", "ID");
+        var table = new TextTable("DOMAIN", "TENANT", "RISK", "SEVERITY", "STATE", "WHO", "LAST", "ALARMS", "TITLE", "ID");
         foreach (var ((incident, state, assignees), known) in incidents)
         {
             var severity = Word(incident.Severity);
             table.Row(
+                known.Domain.Name,
                 isOfAll ? known.Tenant : "",
                 Text(incident.Risk),
                 new(severity, Output.ColourOf(severity)),
@@ -120,7 +121,10 @@ internal static partial class IncidentView
     {
         var tenant = TenantOption.IsAll(parse) ? known.Tenant : null;
         foreach (var info in incidents)
-            Output.PrintRaw(parse, ApiJson.Write(IncidentRecord.Of(info, known.Work, known.Assets, whole, lines) with { Tenant = tenant }));
+        {
+            var record = IncidentRecord.Of(info, known.Work, known.Assets, whole, lines) with { Tenant = tenant };
+            Output.PrintRaw(parse, known.Domain.AddTo(ApiJson.Write(record)));
+        }
     }
 
     private static void PrintStory(TextWriter output, Incident incident, IReadOnlyDictionary<string, AlarmLines> lines)

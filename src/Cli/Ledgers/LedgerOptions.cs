@@ -8,17 +8,16 @@ namespace Massif.Cli;
 /// <summary>The options that make a command read the ledger from the cores of a domain, or from a holder's copy.</summary>
 internal sealed class LedgerOptions
 {
-    private readonly Option<string> _domain = OperatorAccess.DomainOption();
-
     /// <summary>Adds the options to a command.</summary>
     /// <param name="command">The command.</param>
     /// <param name="policyHelp">The description of <c>--policy</c>; null if the command has no such option.</param>
-    public LedgerOptions(Command command, string? policyHelp)
+    /// <param name="takesSeveralDomains">Whether the command itself handles a repeated <c>--domain</c>.</param>
+    public LedgerOptions(Command command, string? policyHelp, bool takesSeveralDomains = false)
     {
         Policy = new("--policy") { Description = policyHelp, HelpName = "FILE" };
         command.Add(Copy);
         if (policyHelp is not null) command.Add(Policy);
-        command.Add(_domain);
+        command.Add(takesSeveralDomains ? DomainLocation.CreateRepeatedOption() : OperatorAccess.DomainOption());
     }
 
     /// <summary>Gets <c>--copy</c>.</summary>
@@ -63,7 +62,7 @@ internal sealed class LedgerOptions
         }
 
         if (!TryReadPolicy(parse, out var policy)) return ExitCodes.Usage;
-        var (domain, errors) = policy is null ? DomainDescription.Load(Path.Combine(parse.GetValue(_domain)!, "domain.yaml")) : (null, []);
+        var (domain, errors) = policy is null ? DomainDescription.Load(Path.Combine(DomainLocation.Of(parse), "domain.yaml")) : (null, []);
         if (Report.Errors(errors, parse) is not null)
             return LedgerOutput.Reject(parse, "To verify the copy, give the holder's directory with --domain.");
         try

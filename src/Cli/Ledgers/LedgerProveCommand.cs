@@ -52,7 +52,7 @@ internal sealed class LedgerProveCommand
             prove._id, prove._entry, prove._file, prove._wait, prove._form,
         };
         prove._form.AcceptOnlyFromAmong(LedgerApi.StatementForm, LedgerApi.BatchForm);
-        var options = new LedgerOptions(command, "Write the proof only if it satisfies this policy.");
+        var options = new LedgerOptions(command, "Write the proof only if it satisfies this policy.", takesSeveralDomains: true);
         command.Validators.Add(result =>
         {
             if (result.GetResult(prove._id)?.Tokens.Count > 0 == (result.GetResult(prove._entry) is not null))
@@ -61,11 +61,7 @@ internal sealed class LedgerProveCommand
             if (UserTime.ParseDuration(text) is null) result.AddError($"--wait is {text}; expected a duration such as 30s or 2m.");
             else if (result.GetResult(options.Copy) is not null) result.AddError("--wait does not apply with --copy.");
         });
-        command.SetAction(async (parse, cancel) => options.TryReadPolicy(parse, out var policy)
-            ? await options.RunAsync(
-                parse, cores => prove.FromCoresAsync(parse, cores, policy, cancel), (copy, _) => prove.FromCopyAsync(parse, copy, cancel),
-                cancel)
-            : ExitCodes.Usage);
+        command.SetAction((parse, cancel) => prove.RunAsync(parse, options, cancel));
         return command.PerTenant().WithExamples(
             "massif ledger prove 3fa85f64 --out alarm.tlog-proof",
             "massif ledger prove edge1/1/42/0 --out event.tlog-proof",
@@ -87,6 +83,18 @@ internal sealed class LedgerProveCommand
             var stated = await ledger.GetStatementAsync(proof, entry, cancel);
             if (stated is not null || TimeProvider.System.GetElapsedTime(began) >= WaitDefault) return stated;
         }
+    }
+
+    private async Task<int> RunAsync(ParseResult parse, LedgerOptions options, CancellationToken cancel)
+    {
+        if (!options.TryReadPolicy(parse, out var policy)) return ExitCodes.Usage;
+        if (DomainLocation.AllOf(parse) is [_])
+            return await options.RunAsync(parse, ProveAsync, (copy, _) => FromCopyAsync(parse, copy, cancel), cancel);
+        if (parse.GetValue(_id) is not { } id || parse.GetValue(options.Copy) is not null)
+            return LedgerOutput.Reject(parse, "--entry and --copy take only one --domain.");
+        return await ProvingDomain.RunAsync(parse, AlarmChoice.WithoutTenant(id), ProveAsync, cancel);
+
+        Task<int> ProveAsync(LedgerSession cores) => FromCoresAsync(parse, cores, policy, cancel);
     }
 
     private async Task<(Proof Proof, int OtherEvents)?> FindAsync(

@@ -28,6 +28,9 @@ public sealed record HolderStatus(DomainOperator Holder, HolderReport? Report);
 /// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if the cores cannot provide something.</remarks>
 public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 {
+    /// <summary>How a core whose copy is complete begins to say that it lacks an ID.</summary>
+    public const string NoSuchId = "the ledger has no alarm or event with this ID";
+
     private const int EndorsedHeadsMax = 8; // A faulty holder can endorse trees that do not exist.
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100), SealTimeout = TimeSpan.FromSeconds(20);
@@ -182,6 +185,20 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         if (outages.Count > client.Options.Faults)
             reason = client.Options.Votes.Identical(outages).FirstOrDefault() ?? $"the cores {MovedSeals.CannotRead}";
         throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
+    }
+
+    /// <summary>Returns whether the ledger has an event or an alarm. Its absence needs the word of f + 1 cores.</summary>
+    public async Task<bool> HasAsync(string id, CancellationToken cancel)
+    {
+        try
+        {
+            await ProveAsync(id, cancel);
+            return true;
+        }
+        catch (LedgerGapException missing) when (missing.Message.StartsWith(NoSuchId, StringComparison.Ordinal))
+        {
+            return false;
+        }
     }
 
     /// <summary>Returns the proof of a tenant's first decision that matches, among those that a request selects.</summary>

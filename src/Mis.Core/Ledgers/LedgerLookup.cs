@@ -23,7 +23,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     private readonly LedgerReader _reader = ledger.Current.Reader;
 
     private string Absent => ledger.Scrubber is { IsChecked: true, Incomplete: 0 }
-        ? "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger" + Unsealed
+        ? $"{Client.LedgerClient.NoSuchId}; it may have been erased, or be older than the ledger" + Unsealed
         : "the ID was not found, but the cores' copies are incomplete or still being checked; see: massif ledger status";
 
     private string Unsealed => ledger.Domain.Has(Feature.SignedColdObjects)
