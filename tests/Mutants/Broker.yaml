@@ -147,7 +147,7 @@
   scenario: Causal
   replicas: 4
   violates: [Causal]
-  seed: 0
+  seed: 1
 
 - name: A forbidden message is retained (B12)
   patches:
