@@ -7,18 +7,20 @@ namespace Massif.Query.Admission;
 /// <remarks>There, the action says how a login or a connection ended. Here, that is the outcome.</remarks>
 internal static partial class SplunkActions
 {
-    private static readonly Dictionary<string, (string Category, string Outcome)> Meanings = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly Dictionary<string, Meaning[]> Meanings = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["success"] = ("authentication", "success"),
-        ["failure"] = ("authentication", "failure"),
-        ["allowed"] = ("network", "success"),
-        ["blocked"] = ("network", "failure"),
+        ["success"] = [new("authentication", "success")],
+        ["failure"] = [new("authentication", "failure")],
+        ["allowed"] = [new("network", "success"), new("intrusion_detection", "success")],
+
+        // A connection also fails if nothing answers it.
+        ["blocked"] = [new("network", "denied", "event.action"), new("intrusion_detection", "failure")],
     };
 
     /// <summary>Returns the conditions for the further events that a term of a filter means; none for other terms.</summary>
     public static IEnumerable<Node> ConditionsOf(TypedTerm term) =>
         from meant in MeaningsOf(IsAction(term.Name) ? term.Values.Select(value => value.Token.Text) : [])
-        select Node.AllOf(Is("event.category", meant.Category), Is("event.outcome", meant.Outcome));
+        select Node.AllOf(Is("event.category", meant.Category), Is(meant.Field, meant.Value));
 
     /// <summary>Returns stages whose tests include these events. Rewriting the result changes nothing.</summary>
     public static string Rewrite(string stages)
@@ -27,7 +29,7 @@ internal static partial class SplunkActions
         var rewritten = SplunkQuery.ReplaceUnquoted(stages, Test(), test =>
         {
             var meanings = MeaningsOf(test.Groups["value"].Captures.Select(value => value.Value))
-                .Select(one => $"(event.category=\"{one.Category}\" AND event.outcome=\"{one.Outcome}\")");
+                .Select(one => $"(event.category=\"{one.Category}\" AND {one.Field}=\"{one.Value}\")");
             var further = string.Concat(meanings.Select(one => (test.Groups["not"].Success ? " AND NOT " : " OR ") + one));
             var isDone = stages.AsSpan(test.Index + test.Length).StartsWith(further);
             return isDone || !ReadsEvent(plan, stages, test.Index) ? test.Value : $"({test.Value}{further})";
@@ -54,8 +56,8 @@ internal static partial class SplunkActions
 
     private static bool IsAction(string name) => name.Equals("action", StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<(string Category, string Outcome)> MeaningsOf(IEnumerable<string> values) =>
-        values.Where(Meanings.ContainsKey).Select(value => Meanings[value]).Distinct();
+    private static IEnumerable<Meaning> MeaningsOf(IEnumerable<string> values) =>
+        values.Where(Meanings.ContainsKey).SelectMany(value => Meanings[value]).Distinct();
 
     private static TestNode Is(string field, string value) => TestNode.Of(1, field, "==", Token.OfValue(value));
 
@@ -68,4 +70,6 @@ internal static partial class SplunkActions
 
     [GeneratedRegex(@"\|\s*(?i:search)\s[^|]*\G", RegexOptions.RightToLeft)]
     private static partial Regex SearchStart();
+
+    private sealed record Meaning(string Category, string Value, string Field = "event.outcome");
 }

@@ -48,6 +48,17 @@ public sealed class SplunkActionTests
     }
 
     [Theory]
+    [InlineData(EventCategory.IntrusionDetection, "alert", 1)]
+    [InlineData(EventCategory.Network, "disconnected", 0)]
+    public void Blocked_is_what_a_device_has_stopped(EventCategory category, string action, int expected)
+    {
+        var batch = Samples.Batch(TestArchive.Received, [Encoding.UTF8.GetBytes(Header + "sensor: seen")], draft =>
+            (draft.Category, draft.Action, draft.Outcome) = (category, EventWord.Of(action), EventOutcome.Failure));
+        var admitted = QueryAdmission.Admit("* | search action=blocked | stats count as n", QueryUse.Search);
+        Assert.Equal(FormattableString.Invariant($"{{'n':{expected}}}"), RowsOf(Run(admitted.Stages, [batch])));
+    }
+
+    [Theory]
     [InlineData("action=failure", QueryUse.Search, 3)]
     [InlineData("action IN (success, blocked)", QueryUse.Search, 2)]
     [InlineData("action!=failure", QueryUse.Search, 2)]
