@@ -92,9 +92,12 @@ internal sealed class TokenAccess(IReadOnlyList<TokenDomain> domains) : IDisposa
         }
     }
 
-    /// <summary>Returns the rights of a token in some domains, or in all. Each domain that is named must know the token.</summary>
-    public async Task<TokenReach> ReachAsync(TokenRequest request, IReadOnlyList<string>? named, CancellationToken cancel) =>
-        ReachOf(request, await Task.WhenAll((named ?? Names).Select(name => request.Verdicts[name])).WaitAsync(cancel), named is not null);
+    /// <summary>Returns the rights of a token in some domains, or in all that have its tenant. Each named one must know it.</summary>
+    public async Task<TokenReach> ReachAsync(TokenRequest request, IReadOnlyList<string>? named, CancellationToken cancel)
+    {
+        var covered = named ?? domains.Where(one => one.Serves(request.Presented.Tenant)).Select(one => one.Name);
+        return ReachOf(request, await Task.WhenAll(covered.Select(name => request.Verdicts[name])).WaitAsync(cancel), named is not null);
+    }
 
     /// <summary>Reads with the rights of a token once there is room. The result is only of domains in which it is still valid.</summary>
     public async Task<T> RunAsync<T>(

@@ -44,6 +44,10 @@ internal sealed class TokenDomain(VotingClient client, DomainDescription? descri
 
     public bool IsOwn(string tenant) => tenant == client.Options.Tenant;
 
+    /// <summary>Returns whether the console can read in a tenant of it; null stands for the console's own.</summary>
+    public bool Serves(string? tenant) => tenant is null || IsOwn(tenant)
+        || (IsOwn(DomainTenant.DefaultName) && description?.FindTenant(tenant) is not null);
+
     public async Task<TokenVerdict> CheckAsync(PresentedToken presented, CancellationToken cancel)
     {
         var unknown = QueryException.Unauthorized(null, "unknown_token", "The token is unknown or revoked.");
@@ -54,7 +58,7 @@ internal sealed class TokenDomain(VotingClient client, DomainDescription? descri
 
         // An unknown tenant gets the same as an unknown token, so that nobody can probe for the names of tenants.
         var (own, tenant) = (client.Options.Tenant, presented.Tenant ?? client.Options.Tenant);
-        var hasTenant = tenant == own || (own == DomainTenant.DefaultName && description?.FindTenant(tenant) is not null);
+        var hasTenant = Serves(tenant);
         var (tokens, isConfirmed) = await _tokens.GetOrAdd(hasTenant ? tenant : own, name => new(client.In(name))).ReadAsync(cancel);
         var doubt = isConfirmed ? null : QueryException.Unavailable(client.Options.WhyUnknown("the list of tokens"));
 

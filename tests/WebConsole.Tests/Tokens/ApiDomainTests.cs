@@ -88,6 +88,11 @@ public sealed class ApiDomainTests : IAsyncLifetime, IDisposable
         Assert.Matches("^us: .*lacks the scope", await FailAsync(mixed, $"POST /alarms/{_us.Raise("web-2")}/ack?domain=us", 403));
         Assert.Matches(@"(?s)incomplete.*\bus\b.*--alarms", await CallToolAsync(mixed, "alarms"));
 
+        _eu.UseNewToken("narrow", TokenScopes.EventsRead);
+        _us.UseNewToken("narrow", TokenScopes.AlarmsWrite);
+        using var narrow = await ConnectAsync("narrow");
+        Assert.Matches("^Domain us was not searched: .*lacks the scope", await FailAsync(narrow, Count, 503));
+
         _us.Team.Decide(DecisionKind.Tokens, $"{new TokenEdit("local")}");
         await FailAsync(local, Count, 401);
     }
