@@ -16,9 +16,9 @@
 
 - name: Forwarded events are counted in both domains
   patches:
-    - file: src/Client/Federation/FederatedSearch.cs
-      find: 'name != holder.Name &&'
-      replace: 'name == holder.Name &&'
+    - file: src/Client/Federation/CopyFinder.cs
+      find: 'upper.Copies = copies;'
+      replace: 'upper.Copies = [];'
   test: FaultyDomainTests.Forwarded_events_count_only_in_the_domain_that_had_them_first
 
 - name: Domains at different levels are merged

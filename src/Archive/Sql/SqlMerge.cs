@@ -28,6 +28,10 @@ public static class SqlMerge
             {
                 throw new SearchException($"{refusal.Message}, so it runs in only one domain at a time");
             }
+            catch (SearchException overflow) when (overflow.Message.Contains("UINT64", StringComparison.Ordinal))
+            {
+                throw new SearchException($"a sum is too large to merge the results of several domains: {overflow.Message}");
+            }
 
             json.Flush();
             return JsonElement.Parse(bytes.WrittenSpan);

@@ -34,8 +34,8 @@ internal sealed class DomainSearch(NamedDomain domain, DomainMark mark, DomainSc
     /// <summary>Gets whether a share has failed at a limit, or with an error that a slice does not report.</summary>
     public bool IsTooLarge => Answer.Error == TooLarge;
 
-    /// <summary>Gets or sets the paths of the forwarded events that another domain of the search has too.</summary>
-    public IReadOnlyList<string> Copies { get; set; } = [];
+    /// <summary>Gets or sets the forwarded events that another domain of the search has too.</summary>
+    public IReadOnlyList<ForwardedCopies> Copies { get; set; } = [];
 
     private VotingClient Client => domain.Client;
 

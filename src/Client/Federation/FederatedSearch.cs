@@ -42,7 +42,7 @@ internal sealed class FederatedSearch
                 if (present is []) return Failure(_domains);
                 if (failed is not [] && _request.From is not null) return Failure(failed);
                 RequireOneLevel(present);
-                foreach (var one in present) one.Copies = [.. one.State.Origins.Where(path => IsCopy(path, one, present))];
+                await new CopyFinder(present).RunAsync(cancel);
                 if (await SearchAsync(present, cancel) is { } json) return AnswerWith(json, null);
             }
         }
@@ -51,9 +51,6 @@ internal sealed class FederatedSearch
             return AnswerWith(null, refusal.Message) with { IsInvalid = true };
         }
     }
-
-    private static bool IsCopy(string path, DomainSearch holder, List<DomainSearch> present) =>
-        path.Split('/').Any(name => name != holder.Name && present.Exists(one => one.Name == name));
 
     private static void RequireOneLevel(List<DomainSearch> present)
     {

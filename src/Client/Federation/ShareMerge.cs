@@ -37,7 +37,9 @@ internal sealed class ShareMerge(List<DomainSearch> domains, SearchRequest reque
             {
                 pass++;
                 Array.Clear(_progress);
-                await Task.WhenAll(bound.Select((search, i) => AddShareAsync(result, i, search, pass, cancel)));
+                var earlier = Task.CompletedTask; // Only partial rows of SQL depend on their order.
+                await Task.WhenAll(bound.Select((search, i) =>
+                    earlier = AddShareAsync(result, i, search, pass, result is SqlParts ? earlier : Task.CompletedTask, cancel)));
                 if (result is SqlParts && domains.Exists(one => one.IsTooLarge)) await MergeSqlAsync(default, cancel); // For its error.
                 if (HasFailure) return null;
             }
@@ -90,7 +92,7 @@ internal sealed class ShareMerge(List<DomainSearch> domains, SearchRequest reque
         if (plan.SubsearchReadsEvents && domains.Find(one => one.Copies is not []) is { } upper)
         {
             throw new SearchException(
-                $"domain {upper.Name} has copies of events from {upper.Copies[0]}, which a subsearch would count twice. Leave one out");
+                $"domain {upper.Name} has copies of events from {upper.Copies[0].Path}, which a subsearch would count twice. Leave one out");
         }
 
         if (!plan.Fields.Any(DomainFilter.IsDomain)) return false;
@@ -120,12 +122,13 @@ internal sealed class ShareMerge(List<DomainSearch> domains, SearchRequest reque
         };
     }
 
-    private async Task AddShareAsync(PartialResult result, int index, BoundSearch bound, int pass, CancellationToken cancel)
+    private async Task AddShareAsync(PartialResult result, int index, BoundSearch bound, int pass, Task turn, CancellationToken cancel)
     {
         var (domain, scope) = (domains[index], domains[index].Answer.Scope);
         var own = bound.Request with { Scope = scope, OnProgress = one => Report(index, (double)one.Done / one.Slices, pass) };
         if (result is StageTable table) own = own with { From = table.CursorIn(domain.Mark), Limit = table.ShareLimit ?? own.Limit };
         if (await domain.ShareAsync(bound with { Request = own }, NewShare, cancel) is not { } share) return;
+        await turn;
         if (pass > 1 && domain.Answer.Scope != scope) domain.Fail("it has deleted events during the search; search again");
         else lock (_gate) result.Add(share, domain.Mark);
 

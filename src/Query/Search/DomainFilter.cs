@@ -3,6 +3,11 @@ using Massif.Events;
 
 namespace Massif.Query;
 
+/// <summary>Forwarded events that another domain of a search has too.</summary>
+/// <param name="Path">The domains that they have passed.</param>
+/// <param name="Since">The arrival in the first domain from which it still has them; null if it has all.</param>
+public sealed record ForwardedCopies(string Path, DateTimeOffset? Since);
+
 /// <summary>Rewrites the condition of a search for one of several domains. Only clients do this.</summary>
 public static class DomainFilter
 {
@@ -31,11 +36,13 @@ public static class DomainFilter
             ConditionReader.Bind(test, FieldTests.SearchMaker.At(Dialect.Decoded)).Condition!.Holds(named.View);
     }
 
-    /// <summary>Returns a condition that leaves out the events that were forwarded over some paths.</summary>
-    public static string? WithoutCopies(string? condition, IReadOnlyList<string> origins)
+    /// <summary>Returns a condition that leaves out copies.</summary>
+    public static string? WithoutCopies(string? condition, IReadOnlyList<ForwardedCopies> copies)
     {
-        if (origins is []) return condition;
-        var own = $"not ({Forwarded} and {Origin} in ({string.Join(", ", origins.Select(Token.InQuotes))}))";
+        if (copies is []) return condition;
+        var paths = copies.Select(one => $"{Origin} == {Token.InQuotes(one.Path)}"
+            + (one.Since is { } since ? $" and labels.origin_created >= \"{since.UtcDateTime:O}\"" : ""));
+        var own = $"not ({Forwarded} and ({string.Join(" or ", paths)}))";
         if (condition is null) return own;
         return EventFilter.TryParseSearch(condition, out var filter, out _) ? $"({filter.Sources[0]}) and {own}" : condition;
     }

@@ -155,6 +155,25 @@ public sealed class FaultyDomainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Forwarded_events_that_their_first_domain_has_deleted_count_in_the_upper_one()
+    {
+        await using var upper = await TestDomain.StartAsync([1, 2, 3, 4], (draft, _) =>
+        {
+            draft.AddTag(EventWord.Of("massif.forwarded"));
+            draft.AddAttribute("origin_domain"u8, "eu"u8);
+            draft.AddAttribute("origin_created"u8, Encoding.UTF8.GetBytes(Rfc3339.ToString(draft.TimeObserved)));
+        });
+        Array.Fill(_eu.Cores.OwnArchives, _eu.Archive([3, 4], firstPosition: 3));
+        Assert.Equal(10, (await _eu.As("eu").Client.SearchAsync(Count, default)).Read()!.Count);
+        var values = new SearchRequest { Kind = SearchKind.Values, Field = DomainField.Name };
+        var answer = await new DomainSet([upper.As("hq"), _eu.As("eu")]).SearchAsync(values, default);
+        Assert.Equal(["eu 10", "hq 10"], answer.Read()!.Values!.Select(one => $"{one.Value} {one.Count}"));
+
+        answer = await new DomainSet([upper.As("hq1"), upper.As("hq2")]).SearchAsync(Count, default);
+        Assert.StartsWith("domains hq1 and hq2 both have events from eu", answer.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Rare_labels_are_ranked_over_all_domains()
     {
         static void Label(EventDraft draft, int serial)

@@ -46,11 +46,12 @@ public sealed class TestDomain : IAsyncDisposable
     }
 
     /// <summary>Returns an archive in which the events of neighboring batches take turns in time.</summary>
-    public EventArchive Archive(IEnumerable<int> batches, Action<EventDraft, int>? change = null)
+    public EventArchive Archive(IEnumerable<int> batches, Action<EventDraft, int>? change = null, ulong firstPosition = 1)
     {
         var archive = new EventArchive(new(Path.Combine(_directory, $"a{_owned.Count}"), Days: 1) { IsColumnar = true, UnitEvents = 50 });
         _owned.Add(archive);
-        var position = 1UL;
+        var position = firstPosition;
+        if (position > 1) archive.SkipTo(position);
         foreach (var number in batches)
         {
             var batch = Batch(number, change);
