@@ -92,7 +92,7 @@ internal sealed class ShareMerge(List<DomainSearch> domains, SearchRequest reque
         if (plan.SubsearchReadsEvents && domains.Find(one => one.Copies is not []) is { } upper)
         {
             throw new SearchException(
-                $"domain {upper.Name} has copies of events from {upper.Copies[0].Path}, which a subsearch would count twice. Leave one out");
+                $"domain {upper.Name} has copies of events from {upper.Copies[0].Path}, which a subsearch would count twice");
         }
 
         if (!plan.Fields.Any(DomainFilter.IsDomain)) return false;
