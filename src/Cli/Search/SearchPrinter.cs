@@ -263,6 +263,7 @@ internal sealed class SearchPrinter(ParseResult parse, DomainSet domains, Search
 
     private async Task<int> RefuseAsync(SearchAnswer answer)
     {
+        foreach (var missing in answer.Missing.Where(_ => form.Json)) await Text.WriteLineAsync(JsonOf(missing));
         await Error.WriteLineAsync($"massif search: {Output.Printable(answer.Error!)}");
         return ExitCodes.Failed;
     }

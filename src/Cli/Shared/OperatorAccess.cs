@@ -118,6 +118,7 @@ internal static class OperatorAccess
         var opened = DomainLocation.AllOf(parse)
             .Select(path => (Path: path, Options: TryOpen(path, parse, out var options) ? options : throw Failure.Invalid())).ToList();
         RequireDistinct(opened.Select(one => (one.Path, one.Options.Follower!.Current)));
+        NoteTenants(opened.ConvertAll(one => one.Options), parse);
         var all = await Task.WhenAll(opened.Select(one => PrepareOneAsync(one.Path, one.Options)));
         return new([.. all.Select(options => new NamedDomain(options.Follower!.Current.Name, new(options)))]);
 
@@ -140,12 +141,21 @@ internal static class OperatorAccess
     {
         var sessions = DomainLocation.AllOf(parse).Select(path => OpenSession(parse, path) ?? throw Failure.Invalid()).ToList();
         RequireDistinct(sessions.Select(session => (session.Home, session.Domain)));
+        NoteTenants(sessions.ConvertAll(session => session.Client), parse);
         return sessions;
     }
 
     private static void RequireDistinct(IEnumerable<(string, DomainDescription)> domains)
     {
         if (DomainSet.FindConflict(domains) is { } conflict) throw Failure.Invalid(conflict);
+    }
+
+    // A key can belong to a tenant, so the command line does not show this.
+    private static void NoteTenants(List<ClientOptions> domains, ParseResult parse)
+    {
+        if (domains.TrueForAll(one => one.Tenant == domains[0].Tenant)) return;
+        var tenants = string.Join(", ", domains.Select(one => $"{one.Tenant} in {one.Domain}"));
+        parse.InvocationConfiguration.Error.WriteLine($"Note: your keys are for different tenants: {tenants}.");
     }
 
     private static string PrefixOf(DomainDescription domain, ParseResult parse) =>

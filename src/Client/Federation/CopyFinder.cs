@@ -32,29 +32,38 @@ internal sealed class CopyFinder(List<DomainSearch> domains)
 
     private async Task<ForwardedCopies> CopiesOfAsync(string path, DomainSearch upper, List<DomainSearch> lower, CancellationToken cancel)
     {
-        if (!upper.Domain.Client.Options.IsRestricted && lower.TrueForAll(one => one.Domain.Client.Options.IsRestricted))
+        if (lower.TrueForAll(one => ReadsLess(one.Domain.Client.Options, upper.Domain.Client.Options)))
         {
             throw new SearchException(
-                $"domain {upper.Name} has events from {lower[0].Name}, where you can read only some channels. Leave one out");
+                $"domain {upper.Name} has events from {lower[0].Name}, where you read another tenant or fewer channels. Leave one out");
         }
 
         var since = DateTimeOffset.MaxValue;
         foreach (var one in lower)
         {
-            if (!_keptSince.TryGetValue(one.Name, out var own)) _keptSince[one.Name] = own = await KeptSinceAsync(one, cancel);
+            if (!_keptSince.TryGetValue(one.Name, out var own)) _keptSince[one.Name] = own = await KeptSinceAsync(one, upper, cancel);
             if (own < since) since = own;
         }
 
         return new(path, since == DateTimeOffset.MinValue ? null : since);
     }
 
+    private static bool ReadsLess(ClientOptions lower, ClientOptions upper) =>
+        lower.Tenant != upper.Tenant || (lower.IsRestricted && !upper.IsRestricted);
+
     // Of channels with different retentions the longest decides, so that nothing counts twice.
-    private static async Task<DateTimeOffset> KeptSinceAsync(DomainSearch domain, CancellationToken cancel)
+    private static async Task<DateTimeOffset> KeptSinceAsync(DomainSearch lower, DomainSearch upper, CancellationToken cancel)
     {
-        var scope = domain.Answer.Scope;
+        var (answer, scope) = (lower.Answer, lower.Answer.Scope);
         if (scope.First > scope.Last) return TimeProvider.System.GetUtcNow();
+        var limits = await lower.Domain.Client.KeptSinceAsync(answer, cancel);
+        if (limits.Any(limit => limit.IsWrittenOff && limit.Concerns(answer.Since)))
+        {
+            throw new SearchException(
+                $"domain {lower.Name} has lost events in the time range, and {upper.Name} may have the only copies. Search them apart");
+        }
+
         if (scope.First <= 1 || scope.Channels.Values.Any(first => first <= 1)) return DateTimeOffset.MinValue;
-        var limits = await domain.Domain.Client.FindLimitsAsync(domain.Answer, cancel);
-        return limits.Min(limit => limit.Time) ?? DateTimeOffset.MinValue;
+        return limits.Where(limit => !limit.IsWrittenOff).Min(limit => limit.Time) ?? DateTimeOffset.MinValue;
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Query;
 using Massif.Query.Intel;
 using Massif.Query.Results;
@@ -85,8 +86,9 @@ internal sealed class ShareMerge(List<DomainSearch> domains, SearchRequest reque
         if (!StagePlan.TryParse(stages, context, out var plan, out _)) return false;
         if (!isByTime && !plan.GroupsFirst)
         {
-            throw new SearchException("the order of arrival holds only within one domain, so these stages must begin with stats, top or " +
-                "timechart. Otherwise, search by event time");
+            var remedy = request.Clock == SearchClock.Arrival ? "search by event time" : $"run in each: {Features.UpgradeCommand}";
+            throw new SearchException(
+                $"the order of arrival holds only within one domain, so begin these stages with stats, top or timechart, or {remedy}");
         }
 
         if (plan.SubsearchReadsEvents && domains.Find(one => one.Copies is not []) is { } upper)

@@ -150,6 +150,10 @@ public sealed class FaultyDomainTests : IAsyncLifetime
         Assert.Equal(30, (await SplitEvents.ReadAllAsync(domains, new() { Where = "message contains login or exists user.name" })).Count);
         Assert.Equal(30, (await new DomainSet([upper.As("hq"), _us.As("us")]).SearchAsync(Count, default)).Read()!.Count);
 
+        var restricted = await new DomainSet([upper.As("hq"), _eu.As("eu", change: own => own with { IsRestricted = true })])
+            .SearchAsync(Count, default);
+        Assert.StartsWith("domain hq has events from eu, where you read", restricted.Error, StringComparison.Ordinal);
+
         var joined = await domains.SearchAsync(new() { Kind = SearchKind.Table, Stages = "append [search *] | stats count()" }, default);
         Assert.StartsWith("domain hq has copies of events from europe/eu", joined.Error, StringComparison.Ordinal);
     }
