@@ -68,8 +68,11 @@ internal sealed class ConsoleRun(ParseResult parse, IEnumerable<DomainSession> s
         if (DomainSet.FindConflict(_domains.Select(one => (one.Session.Home, one.Session.Domain))) is { } conflict) return conflict;
         if (_domains.Find(one => one.Key is not { Role: OperatorRole.Console }) is { Session: var wrong })
         {
-            var (directory, domain) = wrong == First ? ("this directory", "") : (wrong.Home, $" {wrong.Domain.Name}");
-            return $"The key in {directory} belongs to no console of the domain{domain}. Add one: massif domain add console console1";
+            const string Add = "massif domain add console console1";
+            return wrong == First
+                ? $"The key in this directory belongs to no console of the domain. Add one: {Add}"
+                : $"The key in {wrong.Home} belongs to no console of the domain {wrong.Domain.Name}. List the directory that this " +
+                    $"creates there, such as clients/console1: {Add}";
         }
 
         // Otherwise a tenant's user would get the rights of a namesake in another tenant.

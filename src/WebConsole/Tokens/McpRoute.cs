@@ -81,7 +81,7 @@ internal static class McpRoute
         }
 
         private static CallerSet CallersOf(TokenReach reach) =>
-            new([.. reach.Granted.Select(CallerOf)], [.. reach.LeftOut.Select(one => one.Domain)], reach.IsSeveral);
+            new([.. reach.Granted.Select(CallerOf)], [.. reach.LeftOut], reach.IsSeveral);
 
         private static Caller CallerOf(TokenGrant grant) =>
             new(grant.Cores, grant.Domain.Description, grant.Token.Has(TokenScopes.AlarmsRead))

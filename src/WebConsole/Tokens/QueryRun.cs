@@ -42,7 +42,7 @@ internal sealed class QueryRun(TokenReach reach, QueryParameters parameters)
     {
         var query = UserQuery.Parse(parameters.Query, Advice, SearchMoment.At(TimeProvider.System.GetUtcNow(), parameters.Zone));
         if (query.Error is { } error) throw QueryException.BadRequest($"query: {error}");
-        foreach (var (domain, isError) in reach.LeftOut) AddGap(domain.Sentence, isError);
+        foreach (var domain in reach.LeftOut) AddGap(domain.Sentence, isError: true);
         var request = new SearchRequest
         {
             Kind = query.Plan is null ? SearchKind.Events : SearchKind.Table,

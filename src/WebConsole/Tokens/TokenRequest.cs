@@ -30,7 +30,6 @@ internal sealed record TokenGrant(TokenDomain Domain, QueryToken Token, string T
 /// <param name="IsSeveral">Whether the console has several domains, even if the request covers only one.</param>
 internal sealed record TokenReach(IReadOnlyList<TokenGrant> Granted, IReadOnlyList<TokenVerdict> Refused, bool IsSeveral)
 {
-    /// <summary>Gets the domains that are left out. That is an error, unless the token does not exist there.</summary>
-    public IEnumerable<(MissingDomain Domain, bool IsError)> LeftOut =>
-        Refused.Select(one => (new MissingDomain(one.Domain.Name, one.Refusal!.Message), one.Refusal.Audit is not { User: null }));
+    /// <summary>Gets the domains that are left out, because they are unavailable or have denied the token.</summary>
+    public IEnumerable<MissingDomain> LeftOut => Refused.Select(one => new MissingDomain(one.Domain.Name, one.Refusal!.Message));
 }

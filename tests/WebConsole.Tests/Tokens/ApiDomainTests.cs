@@ -73,7 +73,8 @@ public sealed class ApiDomainTests : IAsyncLifetime, IDisposable
     {
         _us.UseNewToken("local", TokenScopes.EventsRead);
         using var local = await ConnectAsync("local");
-        var result = await ApiTeam.CallAsync(local, Count);
+        Assert.Matches("^Domain eu was not searched: .*unknown", await FailAsync(local, Count, 503));
+        var result = await ApiTeam.CallAsync(local, $"{Count}&partial=true");
         Assert.Equal("2 False us", Summarize(result));
         Assert.Matches(@"\beu\b.*unknown", $"{result.GetProperty("warnings")}");
         Assert.Equal("2 True us", Summarize(await ApiTeam.CallAsync(local, $"{Count}&domain=us")));
