@@ -124,7 +124,7 @@ public sealed class FaultyDomainTests : IAsyncLifetime
     public async Task Different_feature_levels_are_refused()
     {
         var floor = _us.Cores.Domain.At(FeatureLevels.Floor);
-        foreach (var replica in _us.Cores.Replicas) replica.Features = new(floor.FeatureLevel, FeatureLevels.Newest, 1, [], []);
+        foreach (var replica in _us.Cores.Replicas) replica.Features = new(FeatureLevels.Newest, floor.FeatureLevel, 1, [], []);
         var older = _us.As("us", change: options => ClientOptions.For(floor, options.Certificate, options.Tenant) with
         {
             Replicas = options.Replicas,
