@@ -4,7 +4,7 @@ using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
-namespace Massif.Simulation.Mqtt;
+namespace Massif.Simulation;
 
 /// <summary>The false tables, register responses and crash-tolerant messages that a Byzantine replica sends to brokers.</summary>
 internal sealed class BrokerLies(ILinks links, Prng prng)
