@@ -3,6 +3,7 @@ using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Simulation.Mqtt;
 
 namespace Massif.Simulation;
 
