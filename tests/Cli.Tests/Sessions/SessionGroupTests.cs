@@ -37,7 +37,7 @@ public sealed class SessionGroupTests : IDisposable
         File.Delete(lookup);
 
         await both.Us.StopHereAsync("core1");
-        Assert.Matches("(?m)^us: Fewer .*\nNo domain was changed", (await ApplyAsync(both, ExitCodes.Failed)).Error);
+        Assert.Matches("(?m)^us: .+\nNo domain was changed.* us", (await ApplyAsync(both, ExitCodes.Failed)).Error);
         await both.Us.StartHereAsync("core1");
         await both.RunAsync(ExitCodes.Ok, "config", "apply", Repository, "--dry-run");
         Assert.Equal(differences, await DiffAsync(both, ExitCodes.Failed));
