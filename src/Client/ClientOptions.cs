@@ -71,7 +71,7 @@ public sealed record ClientOptions(
     /// <summary>Gets the source of the cores' current keys; null to accept only those in <see cref="Replicas"/>.</summary>
     public DomainFollower? Follower { get; init; }
 
-    /// <summary>Gets what runs SQL on the partial rows of several domains on this machine; null to refuse SQL in several.</summary>
+    /// <summary>Gets the function that merges the partial SQL rows of several domains locally; null to refuse such searches.</summary>
     /// <remarks>It takes the statement, the rows and the most rows to return, and returns the response.</remarks>
     public Func<string, ReadOnlyMemory<byte>, int, CancellationToken, Task<JsonElement>>? MergeSql { get; init; }
 

@@ -105,7 +105,7 @@ internal sealed class ConsoleRun(ParseResult parse, IEnumerable<DomainSession> s
     {
         var errors = new ConfigErrors();
         foreach (var domain in _domains) AssetFile.LoadIn(domain.Session.Home, errors);
-        Report.Errors(errors.Items, parse); // A mistake there must not keep people from their alarms.
+        Report.Errors(errors.Items, parse); // An error there must not keep people from their alarms.
         try
         {
             await Task.WhenAll(_domains.Select(domain => domain.PrepareAsync(cancel)));

@@ -23,7 +23,7 @@ internal sealed class DomainSearch(NamedDomain domain, DomainMark mark, DomainSc
 
     public string Name => domain.Name;
 
-    /// <summary>Gets or sets what the next page keeps.</summary>
+    /// <summary>Gets or sets the state for the next page.</summary>
     public DomainScope State { get; set; } = earlier ?? new(domain.Name, new(null, new(0, 0), [], null));
 
     /// <summary>Gets its last answer, without the result.</summary>

@@ -26,7 +26,7 @@ internal sealed record BoundSearch(VotingClient Client, SearchRequest Request)
     /// <summary>Gets all indicator lists, if it reads any.</summary>
     public IReadOnlyList<IntelList> Lists { get; private init; } = [];
 
-    /// <summary>Gets what the stages look up; null if they look up nothing.</summary>
+    /// <summary>Gets the lookups of the stages; null if they have none.</summary>
     public MergeLookups? Lookups => Plan is { HasLookups: true } ? new(Client, Request, Plan, Assets, Lists) : null;
 
     public static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);

@@ -301,7 +301,7 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <summary>Gets the domains that it could not search. <see cref="Json"/> lacks their events.</summary>
     public IReadOnlyList<MissingDomain> Missing { get; init; } = [];
 
-    /// <summary>Gets what one domain contributes to the result of several, which <see cref="Json"/> then does not have.</summary>
+    /// <summary>Gets one domain's partial state for the result of several, which <see cref="Json"/> then does not have.</summary>
     internal PartialResult? Share { get; init; }
 
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>

@@ -25,7 +25,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     /// <summary>Gets what the stages look up; null to run stages with lookups in one piece.</summary>
     public MergeLookups? Lookups { get; init; }
 
-    /// <summary>Gets what returns an empty <see cref="SearchAnswer.Share"/>, to merge the slices into; null for a response.</summary>
+    /// <summary>Gets the factory for an empty <see cref="SearchAnswer.Share"/> that takes the slices; null for a response.</summary>
     public Func<PartialResult>? NewShare { get; init; }
 
     /// <summary>Answers a search.</summary>

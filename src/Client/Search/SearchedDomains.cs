@@ -7,7 +7,7 @@ namespace Massif.Client;
 /// <param name="Client">Its cores, with the caller's rights there.</param>
 public sealed record NamedDomain(string Name, VotingClient Client)
 {
-    /// <summary>Gets what adds the caller's limits in this domain to a request; null if the cores alone apply them.</summary>
+    /// <summary>Gets the function that adds the caller's limits here to a request; null if the cores alone apply them.</summary>
     public Func<SearchRequest, SearchRequest>? Narrow { get; init; }
 }
 

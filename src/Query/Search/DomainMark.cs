@@ -16,7 +16,7 @@ public sealed record DomainMark(string Name, int Number)
     /// <summary>The most domains whose results can be merged.</summary>
     public const int MaxDomains = 256;
 
-    /// <summary>Gets what is added to a place.</summary>
+    /// <summary>Gets the offset of its places.</summary>
     internal long Offset => (long)Number << 55;
 
     /// <summary>Returns a JSON object with the field as its first. A domain cannot put another's name there.</summary>
