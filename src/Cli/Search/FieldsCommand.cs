@@ -81,7 +81,7 @@ internal static class FieldsCommand
         foreach (var note in notes) await error.WriteLineAsync($"Note: {Output.Printable(note.Text)}");
         await warnings.ExplainAsync(query, cancel);
         warnings.Print();
-        return warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+        return warnings.ExitCode;
     }
 
     private static void Print(ParseResult parse, IReadOnlyList<FieldSummary> fields)

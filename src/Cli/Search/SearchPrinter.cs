@@ -82,7 +82,7 @@ internal sealed class SearchPrinter(ParseResult parse, DomainSet domains, Search
         // The search has succeeded, so standard output has nothing but its result.
         foreach (var loss in Limits.Where(_ => form.Json).Select(kept => kept.Loss).OfType<HistoryLoss>())
             await Error.WriteLineAsync($$"""{"written_off":{{ApiJson.Write(loss)}}}""");
-        return IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+        return Warnings.Max(warnings => warnings.ExitCode);
     }
 
     private static string JsonOf(KeptSince kept)

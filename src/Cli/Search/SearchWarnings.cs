@@ -35,6 +35,9 @@ internal sealed class SearchWarnings(ParseResult parse, DomainSet domains)
     /// <summary>Gets whether a domain is missing, or older events exist that too few cores returned. The command then fails.</summary>
     public bool IsIncomplete => Missing.Count > 0 || Limits.Any(limit => limit.IsIncomplete);
 
+    /// <summary>Gets the exit code of a search that has a result. Events that the archives have lost fail it too.</summary>
+    public int ExitCode => IsIncomplete || Limits.Any(limit => limit.IsLost) ? ExitCodes.Failed : ExitCodes.Ok;
+
     /// <summary>Gets whether part of the time range was not searched, for any reason.</summary>
     public bool HasGaps => Limits.Count > 0 || HasLag;
 

@@ -43,6 +43,7 @@ public sealed class BackfillTests
         await Wait.UntilAsync(
             async () => (await domain.CommandAsync("search", "--count")).Error.Contains("have a gap there", StringComparison.Ordinal),
             () => "a search does not report the loss");
+        Assert.Equal(1, (await domain.CommandAsync("search", "--count")).Code);
         foreach (var core in domain.Cores.Take(2))
         {
             await domain.StopHereAsync(core);
