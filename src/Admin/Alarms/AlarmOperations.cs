@@ -33,6 +33,16 @@ internal static class AlarmOperations
             throw Failure.NotDone($"\"{name}\" has no role in this domain. See: massif user ls").WithCode(RejectionCodes.Invalid);
     }
 
+    /// <summary>Leaves out the closed alarms if an action would reopen them, which deletes the verdict of whoever closed them.</summary>
+    /// <returns>The alarms to apply it to; null if all are closed.</returns>
+    public static async Task<string[]?> WithoutClosedAsync(
+        OperationContext context, AlarmVerb verb, IEnumerable<string> alarms, CancellationToken cancel)
+    {
+        if (verb is not (AlarmVerb.Acknowledge or AlarmVerb.Snooze)) return [.. alarms];
+        var (work, now) = (await context.Cores.GetAlarmWorkAsync(null, cancel), TimeProvider.System.GetUtcNow());
+        return alarms.Where(id => work.StateOf(id, now) != AlarmState.Closed).ToArray() is [_, ..] open ? open : null;
+    }
+
     /// <summary>Returns what an ID selects of its incident. A notification can name one source of a flood, which is not all.</summary>
     public static Incident PartOf(Incident whole, string id) =>
         whole.Id.StartsWith(id, StringComparison.Ordinal) ? whole : IncidentInfo.SourceIn(whole, id);

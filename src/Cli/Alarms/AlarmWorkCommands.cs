@@ -157,14 +157,17 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         {
             var action = make(parse, session) with { Text = parse.GetValue(text) };
             await AlarmOperations.CheckAssigneeAsync(session, action, cancel);
-            var (named, alarms) = await choice.FindAsync(parse, session.Cores, action.Verb, session.Say, cancel) ?? throw Failure.NotDone();
-            if (session.IsDryRun && alarms.Count > AlarmAction.AlarmsMax)
-                session.Say($"This applies to {alarms.Count} alarms. Only the first {AlarmAction.AlarmsMax} are listed.");
+            var (named, found) = await choice.FindAsync(parse, session.Cores, action.Verb, session.Say, cancel) ?? throw Failure.NotDone();
+            var alarms = await AlarmOperations.WithoutClosedAsync(session, action.Verb, found, cancel) ?? [];
+            if (found.Except(alarms).FirstOrDefault() is { } closed)
+                throw Failure.NotDone($"{closed} is closed. Nothing was changed. Reopen it first: massif {choice.Name} reopen");
+            if (session.IsDryRun && alarms.Length > AlarmAction.AlarmsMax)
+                session.Say($"This applies to {alarms.Length} alarms. Only the first {AlarmAction.AlarmsMax} are listed.");
             Action<ChangeResult>? print = parse.GetValue(json) ? null : session.Print;
-            if (action.Verb == AlarmVerb.Comment && alarms.Count > 1) print = null; // Each line would repeat the note.
+            if (action.Verb == AlarmVerb.Comment && alarms.Length > 1) print = null; // Each line would repeat the note.
             await AlarmOperations.ApplyAsync(session, action, alarms, print, cancel);
             if (parse.GetValue(json)) Output.PrintEach(parse, named.Select(id => ActionResult.Of(action.Verb, id)));
-            else if (alarms.Count > 1) session.Show($"{alarms.Count} alarms {action.Did}");
+            else if (alarms.Length > 1) session.Show($"{alarms.Length} alarms {action.Did}");
         });
     }
 }

@@ -60,10 +60,15 @@ internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, Cur
 
     /// <summary>Does something with many alarms. Returns why it was not done, or not with all; null if it was.</summary>
     public Task<string?> DoAsync(AlarmAction action, IReadOnlyCollection<string> alarms) =>
-        RunAsync(action, _ => AlarmOperations.ApplyAsync(context, action, alarms, null, default));
+        RunAsync(action, async _ => await AlarmOperations.ApplyAsync(context, action, await OpenAsync(action, alarms), null, default));
 
     /// <summary>Does something with alarms. Returns why it was not done; null if it was.</summary>
-    public Task<string?> DoAsync(AlarmAction action) => RunAsync(action, _ => AlarmOperations.ApplyAsync(context, action, default));
+    public Task<string?> DoAsync(AlarmAction action) => RunAsync(action, async _ =>
+        await AlarmOperations.ApplyAsync(context, action with { Alarms = await OpenAsync(action, action.Alarms) }, default));
+
+    private async Task<string[]> OpenAsync(AlarmAction action, IEnumerable<string> alarms) =>
+        await AlarmOperations.WithoutClosedAsync(context, action.Verb, alarms, default)
+        ?? throw Failure.NotDone("It is closed. Reopen it first.");
 
     private async Task<string?> RunAsync(AlarmAction action, Func<OperationContext, Task> operation)
     {

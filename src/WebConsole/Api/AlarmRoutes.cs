@@ -85,23 +85,15 @@ internal static class AlarmRoutes
         new(ActionResult.Of(action.Verb, id), async (context, cancel) =>
         {
             await AlarmOperations.CheckAssigneeAsync(context, action, cancel);
-            string[] alarms = [.. await choose(context, id, action.Verb, cancel)];
-            if (action.Verb == AlarmVerb.Acknowledge) alarms = await WithoutClosedAsync(context, alarms, cancel);
+            var chosen = await choose(context, id, action.Verb, cancel);
+            var alarms = await AlarmOperations.WithoutClosedAsync(context, action.Verb, chosen, cancel)
+                ?? throw new QueryException(StatusCodes.Status409Conflict, "conflict", "It is closed. Reopen it first.");
 
             // Only the last decision has the key, so that a retry finishes what an interrupted request has left.
             var last = Math.Max(0, alarms.Length - AlarmAction.AlarmsMax);
             await AlarmOperations.ApplyAsync(context.WithoutKey(), action, alarms[..last], null, cancel);
             await AlarmOperations.ApplyAsync(context, action, alarms[last..], null, cancel);
         });
-
-    // A late step of a playbook must not undo an analyst's verdict.
-    private static async Task<string[]> WithoutClosedAsync(TokenContext context, string[] alarms, CancellationToken cancel)
-    {
-        var (work, now) = (await context.Cores.GetAlarmWorkAsync(null, cancel), TimeProvider.System.GetUtcNow());
-        return Array.FindAll(alarms, id => work.StateOf(id, now) != AlarmState.Closed) is [_, ..] open
-            ? open
-            : throw new QueryException(StatusCodes.Status409Conflict, "conflict", "It is closed. Reopen it first.");
-    }
 
     private static async Task<AlarmPage> ListAsync(TokenContext context, AlarmPageRequest request, CancellationToken cancel)
     {

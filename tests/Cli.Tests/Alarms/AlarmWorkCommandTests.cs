@@ -35,6 +35,19 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
     }
 
     [Fact]
+    public async Task A_closed_alarm_keeps_its_verdict_until_it_is_reopened()
+    {
+        var (first, second) = await TwoAlarmsAsync();
+        await DoAsync("alarm", "close", first, "--verdict", "benign");
+        var refusal = (1, "", $"{first} is closed. Nothing was changed. Reopen it first: massif alarm reopen\n");
+        Assert.Equal(refusal, await DoAsync("alarm", "ack", second, first));
+        Assert.Equal(refusal, await DoAsync("alarm", "snooze", first, "--for", "1h"));
+        Assert.Contains("\nverdict   benign", (await DoAsync("alarm", "show", first)).Output, StringComparison.Ordinal);
+        await DoAsync("alarm", "reopen", first);
+        Assert.Equal(0, (await DoAsync("alarm", "ack", second, first)).Code);
+    }
+
+    [Fact]
     public async Task An_operator_who_is_restricted_to_channels_sees_the_triage_state_as_unknown()
     {
         await TwoAlarmsAsync();
