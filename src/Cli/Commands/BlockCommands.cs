@@ -84,11 +84,19 @@ internal static class BlockCommands
                 Reason = parse.GetValue(reason),
             };
             await CheckAsync(session, request, cancel);
+            var parts = verb == CommandVerb.Deny && parse.GetResult(length) is not { Implicit: false }
+                ? await CommandOperations.WithoutShorteningAsync(session, request, cancel)
+                : [request];
             if (parse.GetValue(dry))
             {
-                var works = parse.GetValue(json)
-                    ? await TargetPreview.PrintJsonAsync(parse, session, request, cancel)
-                    : await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Output, cancel);
+                var works = true;
+                foreach (var part in parts)
+                {
+                    works &= parse.GetValue(json)
+                        ? await TargetPreview.PrintJsonAsync(parse, session, part, cancel)
+                        : await TargetPreview.PrintAsync(parse, session, part, parse.InvocationConfiguration.Output, cancel);
+                }
+
                 return works ? ExitCodes.Ok : ExitCodes.Failed;
             }
 
@@ -96,11 +104,15 @@ internal static class BlockCommands
             var asks = verb == CommandVerb.Allow ? ranges.Any(CommandLimits.IsLarge) : Confirmation.HasTerminal(parse);
             if (asks && !parse.GetValue(yes))
             {
-                await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
+                foreach (var part in parts)
+                    await TargetPreview.PrintAsync(parse, session, part, parse.InvocationConfiguration.Error, cancel);
                 session.Confirm();
             }
 
-            return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);
+            var code = ExitCodes.Ok;
+            foreach (var part in parts)
+                code = Math.Max(code, await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(part, cancel));
+            return code;
         });
         return command;
     }

@@ -70,10 +70,13 @@ internal static class BlockRoutes
                 : CommandRequest.LengthDefault,
             Reason = body.Reason,
         };
-        return new(ResultOf(request.Verb, range), (context, cancel) =>
-            context.Http.Connection.RemoteIpAddress is { } own && range.Hits(AddressRange.Of(own))
-                ? throw Failure.NotDone($"{range} could lock you out: this request comes from it.").WithCode(RejectionCodes.Invalid)
-                : CommandOperations.OrderAsync(context, request, cancel));
+        return new(ResultOf(request.Verb, range), async (context, cancel) =>
+        {
+            if (context.Http.Connection.RemoteIpAddress is { } own && range.Hits(AddressRange.Of(own)))
+                throw Failure.NotDone($"{range} could lock you out: this request comes from it.").WithCode(RejectionCodes.Invalid);
+            var block = body.For is null ? (await CommandOperations.WithoutShorteningAsync(context, request, cancel))[0] : request;
+            await CommandOperations.OrderAsync(context, block, cancel);
+        });
     }
 
     private static PlannedChange Unblock(UnblockRequest request, Empty none)

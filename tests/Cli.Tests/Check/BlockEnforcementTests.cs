@@ -51,6 +51,21 @@ public sealed class BlockEnforcementTests : IAsyncLifetime
         Assert.Equal("ok", await CheckAsync());
     }
 
+    [Fact]
+    public async Task A_block_shortens_an_earlier_one_only_if_its_length_is_given()
+    {
+        var deny = RunAsync("block", Address, "--for", "3d");
+        await Wait.UntilAsync(() => _order.CommandsAfter(0).Commands.Length > 0);
+        Report("active", EnforcementDetail.Listed);
+        await deny;
+
+        var preview = await RunAsync("block", Address, "198.51.100.8", "--dry-run");
+        Assert.Matches($"Would be: .*{Address}.* 3 ?d", preview);
+        Assert.Matches("Would be: .*198.51.100.8.* 1 ?h", preview);
+        Assert.DoesNotContain("ends earlier", preview, StringComparison.Ordinal);
+        Assert.Contains("ends earlier", await RunAsync("block", Address, "--for", "1h", "--dry-run"), StringComparison.Ordinal);
+    }
+
     private async Task ExpectAsync(string enforcement, string result)
     {
         var listed = JsonElement.Parse(await RunAsync("command", "ls", "--json"));
