@@ -29,5 +29,11 @@ internal sealed record EntityType(string Word, string Name, string Plural, strin
             : null;
 
     /// <summary>Returns the condition for the events that name an entity in any role.</summary>
-    public string ConditionFor(string value) => string.Join(" or ", Fields.Select(name => SearchLink.Equal(name, value)));
+    public string ConditionFor(string value)
+    {
+        // Host names are equal in any letter case, which "like" ignores. It also reads wildcards, but a host name has none.
+        var isHost = Word == "host" && Uri.CheckHostName(value) == UriHostNameType.Dns;
+        var inAnyCase = isHost ? Fields.Select(name => $"{name} like {SearchLink.Quote(value)}") : [];
+        return string.Join(" or ", Fields.Select(name => SearchLink.Equal(name, value)).Concat(inAnyCase));
+    }
 }

@@ -38,7 +38,7 @@ public sealed class NumberPageTests(NumberFixture domain) : IClassFixture<Number
         await page.Locator("a.tile-value").ClickAsync();
         await HeadingAsync(page, "14 events");
 
-        await page.GotoAsync($"/entities/host?value=web-1&{Period}");
+        await page.GotoAsync($"/entities/host?value=WEB-1&{Period}");
         await page.Locator("massif-chart").GetByText("zoë").ClickAsync();
         await HeadingAsync(page, "2 events");
     }
