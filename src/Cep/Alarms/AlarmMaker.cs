@@ -96,6 +96,7 @@ internal static class AlarmMaker
     private static (ImmutableArray<EventId> Events, int Omitted) EventsOf(
         Rule rule, ReadOnlySpan<Occurrence> items, StreamTable streams, int eventsMax)
     {
+        if (rule.Kind is RuleKind.Distinct or RuleKind.FirstSeen && !rule.CountsAlarms) items = WithoutFurtherItems(items);
         if (!rule.CountsAlarms)
             return (EventsOf(items[..Math.Min(items.Length, eventsMax)], streams), Math.Max(0, items.Length - eventsMax));
         var (events, omitted) = (new List<EventId>(), 0);
@@ -109,6 +110,10 @@ internal static class AlarmMaker
         events = [.. events.Distinct()]; // One event can be in the alarms of several rules.
         return ([.. events.Take(eventsMax)], omitted + Math.Max(0, events.Count - eventsMax));
     }
+
+    // An event occurs once for each item of its array.
+    private static Occurrence[] WithoutFurtherItems(ReadOnlySpan<Occurrence> items) =>
+        [.. items.ToArray().DistinctBy(item => (item.Stream, item.Seq, item.Index))];
 
     private static ImmutableArray<EventId> EventsOf(ReadOnlySpan<Occurrence> items, StreamTable streams)
     {

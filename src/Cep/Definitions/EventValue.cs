@@ -19,6 +19,9 @@ internal abstract class EventValue
 
     /// <summary>Returns whether the event has a value that is no number or out of range, where the rule needs a number.</summary>
     public virtual bool IsUnusable(in EventView view) => false;
+
+    /// <summary>Returns a value for each distinct item if <see cref="TryRead"/> has read an array; otherwise null.</summary>
+    public virtual long[]? Split(in EventView view, TextNumbers numbers) => null;
 }
 
 /// <summary>How many events it represents.</summary>
@@ -90,9 +93,22 @@ internal sealed class TextOfField(ConditionField field, bool isName = false) : E
         value = 0;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         if (!FieldText.TryRead(view, field, _label, buffer, out var text) || text.IsEmpty) return false;
-        value = isName ? numbers.OfName(text) : numbers.Of(text);
+        value = NumberOf(text, numbers);
         return true;
     }
+
+    public override long[]? Split(in EventView view, TextNumbers numbers)
+    {
+        if (!field.IsLabel) return null;
+        Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
+        if (!FieldText.TryRead(view, field, _label, buffer, out var text) || !LabelItems.TryOpen(text, out var items)) return null;
+        var values = new List<long>();
+        while (values.Count < RuleKey.MaxKeysOfEvent && items.MoveNext())
+            if (!items.Current.IsEmpty && NumberOf(items.Current, numbers) is var value && !values.Contains(value)) values.Add(value);
+        return [.. values];
+    }
+
+    private long NumberOf(ReadOnlySpan<byte> text, TextNumbers numbers) => isName ? numbers.OfName(text) : numbers.Of(text);
 }
 
 /// <summary>The steps that accept the event, one bit each.</summary>

@@ -91,13 +91,13 @@ public sealed class BatchMatches
         _keyBytes += match.KeyLength;
     }
 
-    /// <summary>Adds a match under each of several keys.</summary>
-    internal void Add(in RuleMatch match, List<byte[]> keys)
+    /// <summary>Adds a match for each combination of several keys and values.</summary>
+    internal void Add(in RuleMatch match, List<byte[]> keys, long[] values)
     {
-        foreach (var key in keys)
+        foreach (var (key, value) in values.SelectMany(_ => keys, (value, key) => (key, value)).Take(RuleKey.MaxKeysOfEvent))
         {
             key.CopyTo(NextKey());
-            Add(match with { KeyLength = key.Length });
+            Add(match with { KeyLength = key.Length, Value = value });
         }
     }
 

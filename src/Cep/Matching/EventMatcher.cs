@@ -47,7 +47,7 @@ public sealed class EventMatcher
     /// <summary>Gets or sets whether names in the events of Windows count in any letter case, unlike below feature level 5.</summary>
     public bool FoldsNames { get; set; } = true;
 
-    /// <summary>Gets or sets whether each item of an array is a key of its own, unlike below feature level 5.</summary>
+    /// <summary>Gets or sets whether each item of an array is a key or value of its own, unlike below feature level 5.</summary>
     public bool SplitsArrays { get; set; } = true;
 
     /// <summary>Gets or sets which rules are a tenant's own; null if none are. <see cref="Complete"/> does not support them.</summary>
@@ -192,8 +192,9 @@ public sealed class EventMatcher
                 };
                 var arrival = Math.Clamp(view.TimeObserved, EventTime.Min, EventTime.Max);
                 match = match with { Arrival = arrival, CorrectedSeconds = corrected ??= EventTimes.CorrectionOf(view.Attributes) };
-                if (keys is null) found.Add(match);
-                else found.Add(match, keys);
+                var values = SplitsArrays ? part.Value.Split(view, _numbers) : null;
+                if (keys is null && values is null) found.Add(match);
+                else found.Add(match, keys ?? [found.NextKey()[..length].ToArray()], values ?? [value]);
             }
         }
     }

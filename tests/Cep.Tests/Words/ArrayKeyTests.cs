@@ -25,6 +25,18 @@ public sealed class ArrayKeyTests
         Assert.Equal(expected, KeysOf(Run(rule, splits, """["ann","bob","ann"]""", "bob", """["bob","eve","ann"]""")));
     }
 
+    [Theory]
+    [InlineData(true, 2, """["ann","bob"]""", """["bob","eve"]""")]
+    [InlineData(true, 1, """["ann","bob","eve"]""")]
+    [InlineData(true, 0, """["ann","bob"]""", """["bob","ann"]""", "ann", "[]")]
+    [InlineData(false, 3, """["ann","bob"]""", """["bob","ann"]""", "ann")]
+    public void Each_item_is_a_distinct_value_and_its_event_is_listed_once(bool splits, int listed, params string[] values)
+    {
+        var rule = TestBatches.Rule(3) with { Where = "exists labels.to", Key = ["host.name"], Distinct = "labels.to" };
+        var alarms = Run(rule, splits, values).Alarms;
+        Assert.Equal(listed == 0 ? [] : [(3L, listed)], alarms.Select(alarm => ((long)alarm.Count, alarm.Events.Length)));
+    }
+
     [Fact]
     public void An_event_has_a_bounded_number_of_keys()
     {
