@@ -1,3 +1,7 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+
 namespace Massif.Get.Definitions;
 
 /// <summary>
@@ -6,6 +10,9 @@ namespace Massif.Get.Definitions;
 /// </summary>
 internal sealed class JsonPathForm : PairForm
 {
+    private const int SelectedMax = 100;
+    private const int RestBytesMax = 2048; // So that one array cannot use up the space for labels.
+
     private readonly JsonForm _conditions = new(mayBeCut: true, hasAnyDepth: true, pairsMax: int.MaxValue);
     private readonly JsonForm _others = new(mayBeCut: true, hasAnyDepth: true);
 
@@ -26,7 +33,7 @@ internal sealed class JsonPathForm : PairForm
         }
 
         using var tree = new JsonTree(text);
-        Span<int> found = stackalloc int[PairTargets.ListValuesMax];
+        Span<int> found = stackalloc int[SelectedMax];
         foreach (var (paths, entry) in targets.Paths)
         {
             foreach (var path in paths)
@@ -49,7 +56,26 @@ internal sealed class JsonPathForm : PairForm
             return TrySet(inner, nested, entry, found, taker);
         }
 
-        for (var i = 0; i < count; i++) taker.Set(entry, tree.TextOf(found[i]), isFurther: i > 0);
+        var single = count > PairTargets.ListValuesMax ? PairTargets.ListValuesMax - 1 : count;
+        for (var i = 0; i < single; i++) taker.Set(entry, tree.TextOf(found[i]), isFurther: i > 0);
+        if (single < count) taker.Set(entry, ArrayOf(tree, found[single..count]), isFurther: true);
         return count > 0;
+    }
+
+    // Conditions test each item of an array, so the last label can stand for all remaining values.
+    private static ReadOnlySpan<byte> ArrayOf(scoped in JsonTree tree, scoped ReadOnlySpan<int> nodes)
+    {
+        var array = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(array, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+        json.WriteStartArray();
+        foreach (var node in nodes)
+        {
+            var value = tree.TextOf(node);
+            if (json.BytesCommitted + json.BytesPending + value.Length <= RestBytesMax) json.WriteStringValue(value);
+        }
+
+        json.WriteEndArray();
+        json.Flush();
+        return array.WrittenSpan;
     }
 }

@@ -12,7 +12,7 @@ public sealed class PairTargets
     /// <summary>Most names of one form.</summary>
     public const int NamesMax = 256;
 
-    /// <summary>Most values that a path with <c>[]</c> selects, which is how many values a label can have.</summary>
+    /// <summary>Most labels that a path with <c>[]</c> fills, which is how many values a label can have.</summary>
     internal const int ListValuesMax = 5;
 
     /// <summary>Separates names of which the first one that is present counts.</summary>
