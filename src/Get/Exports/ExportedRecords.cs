@@ -46,7 +46,7 @@ public sealed class ExportedRecords(ExportTimes times)
             : product is null ? OfShipper(record)
             : OfGraylog(record);
         var facts = read.Facts ?? new() { MayHaveHeader = true };
-        return read with { Facts = facts with { Time = time, TimeCounts = true } };
+        return read with { Facts = facts with { Time = time, IsTimeLocal = false, TimeCounts = true } };
     }
 
     private static SentRecord OfSplunk(JsonElement record)

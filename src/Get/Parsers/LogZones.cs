@@ -78,7 +78,7 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
     /// <summary>Corrects the time of a finished event, which the parsers have read with the context's fixed offset.</summary>
     internal void Apply(EventDraft draft, in ReceiveContext context)
     {
-        if ((draft.Flags & EventFlags.TimeZoneAssumed) == 0 || draft.Time is not { } time || context.Known?.Time == time) return;
+        if ((draft.Flags & EventFlags.TimeZoneAssumed) == 0 || draft.Time is not { } time || context.Known?.FixedTime == time) return;
         if (ZoneOf(context.PeerAddress, draft.Text(EventField.Host)) is not { } chosen) return;
         var (first, second) = Occurrences(chosen, time + (context.DefaultOffsetMinutes * Minute));
         var previous = IsSequential ? _previous : context.Years?.Nearest;

@@ -6,6 +6,8 @@ namespace Massif.Get.Parsers;
 /// <summary>What an input knows of a message without reading it, for example from which program it came. Texts are UTF-8.</summary>
 public sealed record MessageFacts
 {
+    private const long Minute = 60_000_000_000;
+
     /// <summary>
     /// Gets whether the message can begin with a syslog header, as in <c>/var/log/auth.log</c>. If it does, the header counts. Otherwise
     /// the message is read without one, because its author must not choose another host or program.
@@ -39,6 +41,9 @@ public sealed record MessageFacts
 
     /// <summary>Gets the time that the sender gives, nanoseconds since 1970 UTC; null if there is none.</summary>
     public long? Time { get; init; }
+
+    /// <summary>Gets whether <see cref="Time"/> was written without a zone, and has been read as UTC until the zone is known.</summary>
+    public bool IsTimeLocal { get; init; }
 
     /// <summary>Gets whether <see cref="Time"/> also counts if the message has a time, which in an export lacks year or zone.</summary>
     public bool TimeCounts { get; init; }
@@ -82,6 +87,9 @@ public sealed record MessageFacts
     /// <summary>Gets whether the message is from the own log of a program that the input names, so no syslog server wrote it.</summary>
     internal bool IsOwnLog => !MayHaveHeader && !IsShipped && !App.IsEmpty;
 
+    /// <summary>Gets <see cref="Time"/> if no zone can change it.</summary>
+    internal long? FixedTime => IsTimeLocal ? null : Time;
+
     private bool KnowsNothing =>
         Host.IsEmpty && App.IsEmpty && ProcId.IsEmpty && Time is null && Facility is null && Severity is null;
 
@@ -101,7 +109,9 @@ public sealed record MessageFacts
     }
 
     /// <summary>Adds the other facts to an event whose header was read, if there was one.</summary>
-    internal void AddTo(EventDraft draft)
+    /// <param name="draft">The event.</param>
+    /// <param name="offsetMinutes">The zone of a time that names none.</param>
+    internal void AddTo(EventDraft draft, int offsetMinutes)
     {
         Set(EventField.PeerSubject, PeerSubject, draft);
         if (draft.Parser != EventParser.Raw)
@@ -116,6 +126,7 @@ public sealed record MessageFacts
         (draft.Facility, draft.Severity) = (Facility ?? draft.Facility, Severity ?? draft.Severity);
         if (Time is not null) (draft.Time, draft.Flags) = (Time, draft.Flags & ~EventFlags.NoTimestamp);
         else if (draft.Time is null) draft.Flags |= EventFlags.NoTimestamp; // Otherwise the text begins with one.
+        if (IsTimeLocal) (draft.Time, draft.Flags) = (Time - (offsetMinutes * Minute), draft.Flags | EventFlags.TimeZoneAssumed);
         if (Host.IsEmpty) draft.Flags |= EventFlags.NoHost;
         else draft.Flags &= ~EventFlags.NoHost;
         Set(EventField.Host, Host, draft);

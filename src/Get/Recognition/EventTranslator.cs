@@ -88,7 +88,7 @@ public sealed class EventTranslator(ParserList parsers)
         {
             draft.Flags |= EventFlags.Empty;
             draft.SetText(EventField.Message, text);
-            context.Known?.AddTo(draft);
+            context.Known?.AddTo(draft, context.DefaultOffsetMinutes);
             SchemaFields.Fill(context, draft);
             context.Known?.KeepLevelIn(draft);
             NestedLabels.Add(context.Known, draft);
@@ -106,7 +106,7 @@ public sealed class EventTranslator(ParserList parsers)
             ? ReadTime(text, known, context, draft)
             : HeaderReader.Unwrap(_headers.Read(text, context, draft), draft);
         message = HeaderReader.StripByteOrderMark(message, EventFlags.Bom, draft);
-        context.Known?.AddTo(draft);
+        context.Known?.AddTo(draft, context.DefaultOffsetMinutes);
         var pod = PodFields.Reserve(context.Known, draft);
         draft.SetText(EventField.Message, message);
         if (!isPlain || isInRecord) ControlCharacters.Mark(message, draft);

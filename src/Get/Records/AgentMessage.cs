@@ -91,6 +91,7 @@ public static class AgentMessage
         if (facts.MayHaveHeader) WriteParameter(to, "header"u8, "yes"u8);
         if (facts.HostCounts) WriteParameter(to, "fixed"u8, "host"u8);
         if (facts.TimeCounts) WriteParameter(to, "dated"u8, "yes"u8);
+        if (facts.IsTimeLocal) WriteParameter(to, "zoneless"u8, "yes"u8);
         if (facts.IsShipped) WriteParameter(to, "shipped"u8, "yes"u8);
         if (!facts.Forbidden.IsEmpty) WriteParameter(to, "forbidden"u8, Encoding.ASCII.GetBytes(facts.Forbidden.ToString()));
         if (!facts.Text.IsEmpty) WriteParameter(to, "text"u8, CutText.Of(facts.Text.Span, TextBytesMax));
@@ -164,6 +165,7 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("header"u8)) facts = facts with { MayHaveHeader = true };
             else if (reader.Name.SequenceEqual("fixed"u8)) facts = facts with { HostCounts = true };
             else if (reader.Name.SequenceEqual("dated"u8)) facts = facts with { TimeCounts = true };
+            else if (reader.Name.SequenceEqual("zoneless"u8)) facts = facts with { IsTimeLocal = facts.Time is not null };
             else if (reader.Name.SequenceEqual("shipped"u8)) facts = facts with { IsShipped = true };
             else if (reader.Name.SequenceEqual("forbidden"u8))
                 facts = facts with { Forbidden = ForbiddenFields.Parse(Encoding.Latin1.GetString(value)) };

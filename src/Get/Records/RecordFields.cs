@@ -120,7 +120,8 @@ internal sealed class RecordFields(MessageFacts given)
             Fact.Host when IsName(value) => _facts with { Host = value.ToArray() },
             Fact.App when IsName(value) => _facts with { App = value.ToArray() },
             Fact.ProcId when IsName(value) => _facts with { ProcId = value.ToArray() },
-            Fact.Time when FactValues.Time(value, offsetMinutes: 0, out isUsual).Nanoseconds is { } time => _facts with { Time = time },
+            Fact.Time when FactValues.Time(value, offsetMinutes: 0, out isUsual) is { Nanoseconds: { } time } stated =>
+                _facts with { Time = time, IsTimeLocal = (stated.Flags & EventFlags.TimeZoneAssumed) != 0 },
             Fact.Facility when FactValues.Facility(value) is { } facility => _facts with { Facility = facility },
             Fact.Severity when FactValues.Level(fact, value, out isUsual) is { } severity => _facts with
             {

@@ -52,7 +52,7 @@ internal static class WindowsRecord
         }
 
         // The time that Fluent Bit puts beside the event says when it has read it.
-        return End(json, new(fields.Facts with { Time = time }));
+        return End(json, new(fields.Facts with { Time = time, IsTimeLocal = false }));
     }
 
     /// <summary>

@@ -46,7 +46,7 @@ public sealed class SourceClocks(int limit)
             return false;
         }
 
-        var isLocal = (flags & EventFlags.TimeZoneAssumed) != 0 && context.Known?.Time != read;
+        var isLocal = (flags & EventFlags.TimeZoneAssumed) != 0 && context.Known?.FixedTime != read;
         if (context.Replay)
         {
             decision = new(read) { ZoneMinutes = isLocal && !isDecided ? AssumedZone(view, context, read) : null };

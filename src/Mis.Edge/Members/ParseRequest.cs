@@ -65,6 +65,7 @@ internal sealed class ParseRequest
         Bytes(known.App.Span);
         Value(known.IsShipped);
         Value(known.TimeCounts);
+        Value(known.IsTimeLocal);
         Bytes(known.Text.Span);
         Bytes(known.ProcId.Span);
         Optional(known.Time);
@@ -163,6 +164,7 @@ internal sealed class ParseRequestReader
         App = Bytes(),
         IsShipped = Value<bool>(),
         TimeCounts = Value<bool>(),
+        IsTimeLocal = Value<bool>(),
         Text = Bytes(),
         ProcId = Bytes(),
         Time = Optional<long>(),

@@ -72,6 +72,7 @@ public sealed class AgentMessageTests
             Forwarded = "{}"u8.ToArray(),
             IsShipped = true,
             TimeCounts = true,
+            IsTimeLocal = true,
             Text = "a \"text\""u8.ToArray(),
             Years = new(2020, 0),
         };
