@@ -1,8 +1,8 @@
-# Microsoft IIS: the W3C log with the default fields of IIS 6 to 10 or with all fields, and the same values as an event in XML.
+# Microsoft IIS: the W3C log, and the same values as an event in XML. Rows with unusual fields arrive as JSON, made from the file's header.
 # IIS writes "+" for a space, so a client cannot add columns. Times are in UTC and have no offset: do not set another time zone for the input.
 # The limits on the method keep the columns from shifting if the line has the name of the server before its address.
 parser: iis
-version: 2
+version: 3
 dataset: iis
 utc: true
 exclusive: true
@@ -11,7 +11,7 @@ programs: [iis, w3svc, IIS, W3SVC]
 contains:
   [' GET /', ' POST /', ' HEAD /', ' PUT /', ' DELETE /', ' PATCH /', ' OPTIONS ', ' PROPFIND /', ' TRACE /', '_DATA /',
    ' 80 ', ' 443 ', ' 444 ', ' 8080 ', ' 8443 ', ' 0 0 ', ' 200 ', ' 207 ', ' 301 ', ' 302 ', ' 400 ', ' 401 ', ' 403 ', ' 404 ', ' 405 ',
-   ' 500 ', ' 501 ', 'Microsoft-IIS-Logging']
+   ' 500 ', ' 501 ', 'Microsoft-IIS-Logging', '"cs-uri-stem"']
 set:
   event.category: web
   event.action: http_request
@@ -22,6 +22,28 @@ tables:
     '2148074252': {event.category: authentication, event.action: login, event.outcome: failure}
     '*': {}
 messages:
+  - pairs: json
+    has: [timestamp, cs-uri-stem]
+    keep_others: true
+    fields:
+      timestamp: '@timestamp iso'
+      s-computername: host.name
+      c-ip: source.ip
+      cs-username: user.name
+      s-ip: destination.ip
+      s-port: destination.port
+      cs-method: http.request.method
+      cs-uri-stem: uri
+      cs-uri-query: url.query
+      cs-host: url.domain
+      cs(User-Agent): user_agent.original
+      cs(Referer): http.request.referrer
+      sc-status: http.response.status_code
+      sc-substatus: labels.substatus
+      sc-win32-status: labels.win32_status, table win32
+      sc-bytes: network.bytes
+      time-taken: labels.duration_ms
+      X-Forwarded-For: labels.forwarded_for
   - text:
       - '<optional><@timestamp iso> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
         <http.request.method word without / without : without .> <uri word> <url.query word> <destination.port word> <user.name word> <source.ip word>
@@ -68,6 +90,8 @@ messages:
       sc-win32-status: labels.win32_status, table win32
       sc-bytes: network.bytes
 examples:
+  - line: '{"timestamp":"2026-12-01T10:00:00","c-ip":"203.0.113.9","cs-uri-stem":"/a","sc-status":"404","crypt-protocol":"400"}'
+    fields: {'@timestamp': '2026-12-01T10:00:00.000000000Z', source.ip: 203.0.113.9, url.path: /a, http.response.status_code: 404}
   - line: '2026-12-01 10:00:00 192.0.2.80 GET /default.aspx id=1 443 - 203.0.113.9 Mozilla/5.0+(Windows+NT+10.0) https://www.example.org/ 200 0 0 15'
     fields:
       {event.action: http_request, source.ip: 203.0.113.9, destination.ip: 192.0.2.80, url.path: /default.aspx, url.query: id=1,

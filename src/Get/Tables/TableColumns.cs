@@ -8,7 +8,8 @@ namespace Massif.Get.Tables;
 /// <param name="names">The names of the columns.</param>
 /// <param name="separator">The byte between two values.</param>
 /// <param name="types">Zeek's type of each column; null if they are unknown.</param>
-internal sealed class TableColumns(string[] names, byte separator, string[]? types = null)
+/// <param name="hasEscapes">Whether a backslash begins an escape.</param>
+internal sealed class TableColumns(string[] names, byte separator, string[]? types = null, bool hasEscapes = true)
 {
     // Without types, these are the columns that the parsers need as something other than a string.
     private static readonly string[] KnownFlags = ["auth_success", "established", "rejected", "resumed", "success"];
@@ -64,7 +65,7 @@ internal sealed class TableColumns(string[] names, byte separator, string[]? typ
         return type?.EndsWith(']') ?? KnownLists.Contains(name) ? ColumnType.List : ColumnType.Text;
     }
 
-    private static void WriteValue(ArrayBufferWriter<byte> json, ColumnType type, ReadOnlySpan<byte> value)
+    private void WriteValue(ArrayBufferWriter<byte> json, ColumnType type, ReadOnlySpan<byte> value)
     {
         if (type == ColumnType.List) WriteList(json, value);
         else if (type == ColumnType.Flag && value is [(byte)'T']) json.Write("true"u8);
@@ -72,7 +73,7 @@ internal sealed class TableColumns(string[] names, byte separator, string[]? typ
         else WriteString(json, value);
     }
 
-    private static void WriteList(ArrayBufferWriter<byte> json, ReadOnlySpan<byte> items)
+    private void WriteList(ArrayBufferWriter<byte> json, ReadOnlySpan<byte> items)
     {
         json.Write("["u8);
         if (!items.IsEmpty)
@@ -87,7 +88,7 @@ internal sealed class TableColumns(string[] names, byte separator, string[]? typ
         json.Write("]"u8);
     }
 
-    private static void WriteString(ArrayBufferWriter<byte> json, ReadOnlySpan<byte> text)
+    private void WriteString(ArrayBufferWriter<byte> json, ReadOnlySpan<byte> text)
     {
         json.Write("\""u8);
         while (!text.IsEmpty)
@@ -102,11 +103,11 @@ internal sealed class TableColumns(string[] names, byte separator, string[]? typ
     }
 
     // Zeek doubles a backslash, and writes separators and unprintable bytes as \xNN.
-    private static byte TakeByte(ref ReadOnlySpan<byte> text)
+    private byte TakeByte(ref ReadOnlySpan<byte> text)
     {
         var next = text[0];
-        var length = text.StartsWith(@"\\"u8) ? 2 : 1;
-        if (text is [(byte)'\\', (byte)'x', _, _, ..]
+        var length = hasEscapes && text.StartsWith(@"\\"u8) ? 2 : 1;
+        if (hasEscapes && text is [(byte)'\\', (byte)'x', _, _, ..]
             && byte.TryParse(text[2..4], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var escaped))
         {
             next = escaped;

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Massif.Get.Tables;
 
-/// <summary>Follows the header of one Zeek log or VPC flow log, and converts rows with unusual columns to JSON.</summary>
+/// <summary>Follows the header of one log of Zeek, IIS or VPC flows, and converts rows with unusual columns to JSON.</summary>
 /// <remarks>
 /// The conversion happens where the log is read, because later steps see each line alone, possibly on another machine. Rows that they
 /// understand without the header pass unchanged, so that custom parsers, outputs and proofs have what the source wrote.
@@ -23,6 +23,7 @@ public sealed class TableReader
 
     private Format _format;
     private TableColumns? _columns;
+    private IisColumns? _iis;
 
     private enum Format
     {
@@ -30,6 +31,7 @@ public sealed class TableReader
         Other,
         Zeek,
         Flows,
+        Iis,
     }
 
     /// <summary>Returns a reader that continues in the middle of a log.</summary>
@@ -52,6 +54,8 @@ public sealed class TableReader
     {
         var text = line.Span;
         if (text.IsEmpty) return line;
+        if (_format == Format.Undecided && text.StartsWith(IisColumns.Software)) _format = Format.Iis;
+        if (_format == Format.Iis) return ReadOfIis(line);
         if (text.Length <= MaxHeaderBytes && (TryReadZeekHeader(text) || TryReadFlowHeader(text))) return default;
         if (_format == Format.Undecided) _format = Format.Other;
         if (_columns?.Matches(text) != true) return line;
@@ -59,6 +63,14 @@ public sealed class TableReader
 
         // The test of the time prevents an injected header from disguising the lines of another log.
         return _format == Format.Flows || ZeekRows.StartsWithTime(_columns.ValueOf(text, "ts")) ? _columns.ToJson(text) : line;
+    }
+
+    // IIS writes a new header into the same file whenever it starts or its settings change.
+    private ReadOnlyMemory<byte> ReadOfIis(ReadOnlyMemory<byte> line)
+    {
+        if (line.Span[0] != '#') return _iis?.Convert(line) ?? line;
+        if (line.Length <= MaxHeaderBytes && line.Span.StartsWith(IisColumns.Directive)) _iis = IisColumns.Of(line.Span);
+        return line;
     }
 
     private bool NeedsNoHeader(TableColumns columns, ReadOnlySpan<byte> row) => _format == Format.Flows

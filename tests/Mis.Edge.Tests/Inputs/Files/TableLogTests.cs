@@ -85,6 +85,23 @@ public sealed class TableLogTests : IDisposable
         Assert.Equal(("denied", "203.0.113.9", "22"), (flow["event.action"], flow["source.ip"], flow["destination.port"]));
     }
 
+    [Fact]
+    public void Each_header_of_IIS_names_the_fields_after_it()
+    {
+        const string Usual = "2026-12-01 10:00:00 192.0.2.80 GET /a - 443 - 203.0.113.9 curl/8 - 200 0 0 15";
+        const string Last = "sc-status sc-substatus sc-win32-status time-taken";
+        var events = Read($"""
+            #Software: Microsoft Internet Information Services 10.0
+            #Fields: date time c-ip cs-username cs-uri-stem sc-bytes sc-status sc-win32-status
+            2026-12-01 10:00:00 203.0.113.9 CORP\x41vier /owa 200 401 1326
+            #Fields: date time s-ip cs-method cs-uri-stem cs-uri-query s-port cs-username c-ip cs(User-Agent) cs(Referer) {Last}
+            {Usual}
+            """);
+        string[] fields = ["event.action", "event.outcome", "user.name", "source.ip", "http.response.status_code", "network.bytes"];
+        Assert.Equal(["login", "failure", @"CORP\x41vier", "203.0.113.9", "401", "200"], fields.Select(field => events[2][field]));
+        Assert.Equal((Usual, "200"), (events[4]["event.original"], events[4]["http.response.status_code"]));
+    }
+
     [Theory]
     [InlineData("first\nsrcaddr dstaddr\ntwo words\n", "first", "srcaddr dstaddr", "two words")]
     [InlineData("#fields|ts|a\nMSWinEventLog|1\n", "MSWinEventLog|1")]
