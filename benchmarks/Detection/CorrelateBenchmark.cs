@@ -49,11 +49,11 @@ internal static class CorrelateBenchmark
     /// <summary>Returns batches of lines, a thousand a second, which repeat until there are enough events.</summary>
     public static List<byte[]> MakeBatches(IReadOnlyList<string> lines, int count)
     {
-        var (batches, draft, builder, parents) = (new List<byte[]>(), new EventDraft(), new BatchBuilder(), new ParentPrograms());
+        var (batches, draft, builder, earlier) = (new List<byte[]>(), new EventDraft(), new BatchBuilder(), new EventMemory());
         for (var i = 0; i < count; i++)
         {
             var now = Time + (i * 1_000_000L);
-            var context = new ReceiveContext { ReceivedWallNanoseconds = now, Trusted = new() { Nanoseconds = now }, Parents = parents };
+            var context = new ReceiveContext { ReceivedWallNanoseconds = now, Trusted = new() { Nanoseconds = now }, Earlier = earlier };
             ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(lines[i % lines.Count]), context, draft);
             if (builder.TryAdd(draft)) continue;
             batches.Add(builder.Build());

@@ -25,7 +25,7 @@ internal sealed class AgentEvents(
     private readonly EdgeProbes _probes = new(probes, steps, "agent", counters);
     private readonly ParserFailures _failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
     private readonly (IReadOnlyList<StepOptions> Steps, Counters Counters) _local = (steps, counters);
-    private readonly ParentPrograms _parents = new();
+    private readonly EventMemory _earlier = new();
     private readonly EventDraft _draft = new(), _parsed = new();
     private readonly EncodedEvent _encoded = new();
 
@@ -33,7 +33,7 @@ internal sealed class AgentEvents(
 
     /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
     public long MemoryBytes =>
-        _probes.MemoryBytes + Pipeline.MemoryBytes + ParentPrograms.MemoryBytes + parsers.PluginBytes(threads: 1);
+        _probes.MemoryBytes + Pipeline.MemoryBytes + EventMemory.MemoryBytes + parsers.PluginBytes(threads: 1);
 
     /// <summary>Gets when <see cref="Advance"/> or <see cref="TryRelease"/> has something to do; null if there is nothing.</summary>
     public Instant? NextDeadline => Instant.Earlier(_probes.NextDeadline, Pipeline.NextRelease);
@@ -41,7 +41,7 @@ internal sealed class AgentEvents(
     /// <summary>Processes one message, and returns whether to send it now. The text and the facts are then those to send.</summary>
     public bool Take(ref ReadOnlySpan<byte> text, scoped ref AgentFacts known, InputState input, bool isOwn, ClockReading now)
     {
-        Parse(text, known, _parents, _draft, now);
+        Parse(text, known, _earlier, _draft, now);
         if (isOwn && probes.Count > 0) _probes.Take(_draft, now.Now);
         var result = Pipeline.Take(_draft, new(now.Now, input.IsAwaited) { Input = input.Number, Known = new(known) });
         if (result.Result != StepResult.Changed) return result.GoesOn;
@@ -78,9 +78,9 @@ internal sealed class AgentEvents(
         return _encoded;
     }
 
-    private void Parse(ReadOnlySpan<byte> text, in AgentFacts known, ParentPrograms? parents, EventDraft draft, in ClockReading now)
+    private void Parse(ReadOnlySpan<byte> text, in AgentFacts known, EventMemory? earlier, EventDraft draft, in ClockReading now)
     {
-        var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Parents = parents });
+        var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Earlier = earlier });
         parsers.Translator.TranslateDespiteFailures(text, context, draft, known.IsCut ? EventFlags.Truncated : EventFlags.None);
         if (_failures.Any) _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
         draft.Time ??= known.ReadAt;
@@ -92,7 +92,7 @@ internal sealed class AgentEvents(
         known = known with { Facts = known.Facts with { Changes = [] } };
         if (Pipeline.Hides)
             known = known with { Facts = Anonymous(known.Facts), Zones = known.Zones?.Zone is { } zone ? new(zone, null) : null };
-        Parse(_draft.Raw, known, parents: null, _parsed, now);
+        Parse(_draft.Raw, known, earlier: null, _parsed, now);
         _encoded.Set(_draft);
         return known with { Facts = known.Facts with { Changes = AgentChanges.Between(_parsed, _draft, _encoded.View) } };
     }

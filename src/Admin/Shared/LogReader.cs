@@ -39,7 +39,7 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
     private readonly LineReader _lines = new(input, EventDraft.RawBytesMax, options.Name) { KeepsOrder = options.KeepsOrder };
     private readonly LogZones? _zones = options.Zone is null ? null : new(options.Zone) { IsSequential = true };
     private readonly ParserFailures _failures = new();
-    private readonly ParentPrograms _parents = new();
+    private readonly EventMemory _earlier = new();
     private readonly AuditJoiner<bool> _audit = new();
     private readonly Queue<byte[]> _records = []; // Of an envelope that follows a syslog header.
     private long _now;
@@ -111,7 +111,7 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
             Known = _known,
             Zones = _zones,
             Failures = _failures,
-            Parents = _parents,
+            Earlier = _earlier,
         };
         translator.TranslateDespiteFailures(line, context, Draft, flags);
     }

@@ -45,8 +45,8 @@ public readonly record struct ReceiveContext
     /// <summary>Gets the parsers that are left out because they fail; null for none.</summary>
     public ParserFailures? Failures { get; init; }
 
-    /// <summary>Gets the programs in earlier audit events, which complete later ones; null to leave each as it is.</summary>
-    public ParentPrograms? Parents { get; init; }
+    /// <summary>Gets what earlier events have shown, which completes later ones; null to leave each as it is.</summary>
+    public EventMemory? Earlier { get; init; }
 
     /// <summary>Gets the years of the log to which the message belongs; null if its first year is not known.</summary>
     public LogYears? Years { get; init; }

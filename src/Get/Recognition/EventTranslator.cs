@@ -122,7 +122,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
         foreach (var pass in _passes) Run(pass, text, context, draft);
         ForbiddenFields.Enforce(draft, context);
-        context.Parents?.Complete(draft, context.PeerAddress);
+        context.Earlier?.Complete(draft, context.PeerAddress);
         ForbiddenFields.Enforce(draft, context); // Twice, as when another thread completes the record.
         if (!context.DefersTime) AdjustTime(draft, context);
     }

@@ -42,7 +42,7 @@ public sealed class AccessPoint
 
     /// <summary>Returns a receipt for <see cref="Translate"/>, which does not refer to the state of the host.</summary>
     internal Receipt WithoutState(in Receipt receipt) =>
-        receipt with { Context = receipt.Context with { Failures = _limits, Parents = null } };
+        receipt with { Context = receipt.Context with { Failures = _limits, Earlier = null } };
 
     /// <summary>Returns the event of a message, valid until the next call; null if the message is left to the host.</summary>
     internal EventDraft? Translate(EventTranslator translator, ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)

@@ -180,7 +180,7 @@ public sealed class MessageBundle
     internal bool SetEvent(int number, EventDraft? draft)
     {
         _hasEvent[number] = draft is not null && _events.TrySet(number, draft);
-        if (!_hasEvent[number] || ParentPrograms.Completes(draft!.Dataset)) _needsHost = true;
+        if (!_hasEvent[number] || EventMemory.Completes(draft!)) _needsHost = true;
         return draft is null || _hasEvent[number];
     }
 

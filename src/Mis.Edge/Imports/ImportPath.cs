@@ -19,7 +19,7 @@ namespace Massif.Mis.Edge.Imports;
 /// </remarks>
 internal sealed class ImportPath(EventPath path, EdgeStream stream, SourceWatch sources)
 {
-    public const long MemoryBytes = ImportPart.RecordsBytesMax + (RecentMarks * MarkTable.BytesPerMark) + ParentPrograms.MemoryBytes;
+    public const long MemoryBytes = ImportPart.RecordsBytesMax + (RecentMarks * MarkTable.BytesPerMark) + EventMemory.MemoryBytes;
 
     // Live events wait behind these at most. A backlog of live events stops the import, so it never fills the spool.
     private const ulong BatchesInFlightMax = 16;
@@ -74,7 +74,7 @@ internal sealed class ImportPath(EventPath path, EdgeStream stream, SourceWatch 
             ReceivedWallNanoseconds = now.WallNanoseconds,
             Known = reading.Facts,
             Zones = reading.Zones,
-            Parents = reading.Parents,
+            Earlier = reading.Earlier,
             Failures = sources.Failures,
             Replay = true,
         };
@@ -129,7 +129,7 @@ internal sealed class ImportPath(EventPath path, EdgeStream stream, SourceWatch 
     }
 
     /// <summary>A part, and what the earlier records of its file tell about the next.</summary>
-    private sealed record Reading(ImportPart Part, MessageFacts Facts, byte[] Id, LogZones Zones, ParentPrograms Parents)
+    private sealed record Reading(ImportPart Part, MessageFacts Facts, byte[] Id, LogZones Zones, EventMemory Earlier)
     {
         public long? Time { get; set; }
     }

@@ -47,7 +47,7 @@ internal sealed class AlertChannels(SourceWatch sources)
             App = alert.Text(EventField.App).ToArray(),
             ProcId = alert.Text(EventField.ProcId).ToArray(),
         };
-        sources.Translate(line, context with { Known = facts, Parents = null }, _line, EventFlags.None);
+        sources.Translate(line, context with { Known = facts, Earlier = null }, _line, EventFlags.None);
         _parsed.Set(_line);
         return _line.ParserName is not null && AgentReport.Agrees(_parsed.View, alert);
     }

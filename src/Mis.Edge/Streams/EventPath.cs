@@ -226,7 +226,7 @@ internal sealed class EventPath
             Trusted = ReadClock(now),
             ReceivedWallNanoseconds = now.WallNanoseconds,
             Failures = _sources.Failures,
-            Parents = tenant.Parents,
+            Earlier = tenant.Earlier,
         },
     };
 
@@ -274,7 +274,7 @@ internal sealed class EventPath
             if (parsed is not null) _parsedAhead.Add();
             var adjustsTime = bundle.IsRouted && ParseRequest.DefersTime(receipt);
             var one = parsed is null ? Translate(bundle.BytesOf(message), message.Flags, receipt)
-                : adjustsTime || ParentPrograms.Completes(parsed.Dataset) ? Complete(parsed, receipt, adjustsTime)
+                : adjustsTime || EventMemory.Completes(parsed) ? Complete(parsed, receipt, adjustsTime)
                 : parsed;
             // Batches were closed while the bundle was away, and their times must not go back.
             if (bundle.IsRouted) PassEvent(one, message.IsCut, receipt, _trusted.Nanoseconds, _now);
@@ -311,7 +311,7 @@ internal sealed class EventPath
     private EncodedEvent Complete(EncodedEvent parsed, in Receipt receipt, bool adjustsTime)
     {
         parsed.CopyTo(_draft);
-        receipt.Tenant.Parents.Complete(_draft, receipt.Context.PeerAddress);
+        receipt.Tenant.Earlier.Complete(_draft, receipt.Context.PeerAddress);
         ForbiddenFields.Enforce(_draft, receipt.Context);
         if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
         _draft.Time ??= receipt.DefaultTime;
@@ -349,6 +349,7 @@ internal sealed class EventPath
         input.Count(isCut);
         _events.Add();
         var tenant = receipt.Tenant;
+        if (one != _event) tenant.Earlier.Observe(one, view);
         var source = _sources.Take(tenant.Sources, one, view, input.Number, receipt.Context, arrived);
         var commanded = tenant.IsOwner ? _commands.Settings.Pipeline : null; // The owner's commands affect only its own events.
         if (!tenant.IsOwner) Tenants.Touch(tenant);

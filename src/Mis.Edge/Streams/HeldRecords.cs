@@ -58,7 +58,7 @@ internal sealed class HeldRecords(HeldRecords.Parser parse, Func<ClockReading, T
     /// <summary>Forgets what could bring a tenant's erased text into new events.</summary>
     public void Forget(TenantPath tenant)
     {
-        tenant.Parents.Clear();
+        tenant.Earlier.Clear();
         IntakeOf(tenant).Records.ForgetReleased();
     }
 

@@ -15,7 +15,7 @@ internal sealed class EdgeTenants
 {
     // Served tenants divide the memory that the owner has for sources, probes and audit records, into at most so many parts.
     private const int MaxParts = 16;
-    private const long AuditBytes = AuditJoiner.MemoryBytes + ParentPrograms.MemoryBytes;
+    private const long AuditBytes = AuditJoiner.MemoryBytes + EventMemory.MemoryBytes;
 
     private readonly EdgeOptions _options;
     private readonly SourceWatch _sources;
@@ -161,7 +161,7 @@ internal sealed class EdgeTenants
         {
             Sources = sources,
             Parts = parts,
-            Parents = new(parts),
+            Earlier = new(parts),
             Pipeline = steps.Count == 0 ? null : new(steps, counters) { IsDetailOn = _isDetailOn },
             Probes = _options.Probes.Count == 0 ? null : new(_options.Probes, steps, Self.Id, counters, parts),
         };

@@ -25,7 +25,7 @@ internal sealed class TenantPath(string name, ushort number)
     /// <summary>Gets with how many others it shares the memory that the owner has alone.</summary>
     public required int Parts { get; init; }
 
-    public required ParentPrograms Parents { get; init; }
+    public required EventMemory Earlier { get; init; }
 
     /// <summary>Gets the probes; null if there are none.</summary>
     public required EdgeProbes? Probes { get; init; }

@@ -13,7 +13,7 @@ internal sealed class AuditLog
 {
     public const long Second = 1_000_000_000;
 
-    private readonly ParentPrograms _parents = new();
+    private readonly EventMemory _earlier = new();
     private readonly EventDraft _draft = new();
     private readonly BatchBuilder _batch = new();
 
@@ -70,7 +70,7 @@ internal sealed class AuditLog
         {
             Trusted = new(Received, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = Received,
-            Parents = _parents,
+            Earlier = _earlier,
         };
         ParserSet.Standard.Translator.Translate(message, context, _draft, isCut ? EventFlags.Truncated : EventFlags.None);
         _batch.Reset();

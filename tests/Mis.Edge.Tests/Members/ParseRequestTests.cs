@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Tests.Members;
 public sealed class ParseRequestTests
 {
     private static readonly string[] KeptAtEdge =
-        ["Zones", "Failures", "Parents", "Years", "DefersTime", "RecordChannel", "IsZoneAssumed", "IsOfService"];
+        ["Zones", "Failures", "Earlier", "Years", "DefersTime", "RecordChannel", "IsZoneAssumed", "IsOfService"];
 
     private static readonly ReceiveContext Context = new()
     {
@@ -34,6 +34,7 @@ public sealed class ParseRequestTests
             App = "d"u8.ToArray(),
             IsShipped = true,
             TimeCounts = true,
+            IsTimeLocal = true,
             Text = "e"u8.ToArray(),
             ProcId = "f"u8.ToArray(),
             Time = 7,

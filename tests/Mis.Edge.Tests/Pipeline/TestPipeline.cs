@@ -20,7 +20,7 @@ internal sealed class TestPipeline
     private readonly EventPipeline _pipeline;
     private readonly EventDraft _draft = new();
     private readonly BatchBuilder _batch = new();
-    private readonly ParentPrograms _parents = new();
+    private readonly EventMemory _earlier = new();
 
     public TestPipeline(string yaml)
     {
@@ -66,7 +66,7 @@ internal sealed class TestPipeline
             Trusted = new(time, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = time,
             Replay = replay,
-            Parents = _parents,
+            Earlier = _earlier,
             Known = Known,
         };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(line), context, _draft);

@@ -107,7 +107,7 @@ public sealed partial class LinuxCommandTests
         {
             Trusted = new(Now, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = Now,
-            Parents = new ParentPrograms(),
+            Earlier = new EventMemory(),
         };
         foreach (var line in lines)
         {

@@ -75,7 +75,7 @@ internal static class ExampleTest
     {
         var draft = _draft ??= new();
         var batch = _batch ??= new();
-        Translate(line, 0, ParserSet.Standard, parents: null, draft);
+        Translate(line, 0, ParserSet.Standard, earlier: null, draft);
         ExampleFields.Of(line, out _)?.Apply(draft);
         batch.Reset();
         _ = batch.TryAdd(draft);
@@ -102,14 +102,14 @@ internal static class ExampleTest
         });
         run.Schedules.IsPeriodic = false;
         var draft = new EventDraft();
-        var (parents, steps) = (new ParentPrograms(), parsers.CreateSteps());
+        var (earlier, steps) = (new EventMemory(), parsers.CreateSteps());
         foreach (var line in Joined(example.Lines))
         {
             if (ExampleFields.Of(line, out var error) is not { } fields) return new(rule.Id, example, [], error);
             var start = run.Now > 0 ? run.Now : Received;
             for (var n = 0; n < line.Repeat; n++)
             {
-                Translate(line, n, parsers.Set, parents, draft);
+                Translate(line, n, parsers.Set, earlier, draft);
                 fields.Apply(draft);
                 var (later, hasArrival) = (n * line.EverySeconds * Second, draft.TimeObserved != Received);
                 draft.TimeObserved = (hasArrival ? draft.TimeObserved : draft.Time ?? start) + later;
@@ -156,7 +156,7 @@ internal static class ExampleTest
         ? $"{KeyOf(alarm)}: {(finding.IsWithdrawn ? "withdrawn" : finding.Word)} {finding.Goal}".TrimEnd()
         : alarm.Revision == 1 ? KeyOf(alarm) : null;
 
-    private static void Translate(ExampleLine line, int repetition, ParserSet parsers, ParentPrograms? parents, EventDraft draft)
+    private static void Translate(ExampleLine line, int repetition, ParserSet parsers, EventMemory? earlier, EventDraft draft)
     {
         var text = line.Repeat == 1
             ? line.Text
@@ -165,7 +165,7 @@ internal static class ExampleTest
         {
             Trusted = new(Received, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = Received,
-            Parents = parents,
+            Earlier = earlier,
         };
         parsers.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
     }
