@@ -156,7 +156,8 @@ public sealed class AlarmChainTests
         var (steady, restarted) = (new Run(rules), new Run(rules));
         for (var i = 0; i < 1_200; i++) // More alarms than the stream table has numbers.
         {
-            TestEvent[] events = [new(3 * i, $"192.0.2.{i % 5}"), new(3 * i, $"192.0.2.{i % 5}")];
+            var time = (3 * i) + (i / 100 * 200_000); // A pause of days ends the histories, which frees their numbers.
+            TestEvent[] events = [new(time, $"192.0.2.{i % 5}"), new(time, $"192.0.2.{i % 5}")];
             Assert.Null(Record.Exception(() => steady.Take(events))); // A number that is reused must be free of old evidence.
             restarted.Take(events);
             if (i % 7 == 0) restarted.Engine.Restore(TestBatches.SnapshotOf(restarted.Engine));

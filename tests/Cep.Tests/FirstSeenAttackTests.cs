@@ -42,8 +42,10 @@ public sealed class FirstSeenAttackTests
     public void A_key_with_many_values_knows_each_of_them_and_no_other(int values)
     {
         var engine = new TestEngine(Rule);
-        foreach (var time in new[] { 1, 200 })
-            engine.TakeBatch([.. Enumerable.Range(1, values).Select(host => new TestEvent(time, $"192.0.2.{host}"))]);
+        var hosts = Enumerable.Range(1, values).Select(host => $"192.0.2.{host}").ToList();
+        engine.TakeBatch([.. hosts.Select(host => new TestEvent(1, host))]);
+        hosts.Reverse(); // The latest value is looked up before the window changes again.
+        engine.TakeBatch([.. hosts.Select(host => new TestEvent(200, host))]);
         Assert.Empty(engine.Alarms);
         engine.Take(new TestEvent(201, "198.51.100.1"));
         Assert.Single(engine.Alarms);

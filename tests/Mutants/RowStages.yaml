@@ -48,6 +48,7 @@
       find: 'call.Scope.Narrow(plan.ScanFor(question.Where))'
       replace: 'plan.ScanFor(question.Where)'
   test: ReadLimitTests.A_list_has_only_the_readable_channels
+  arguments: ['/v1/search?first=1&last=3&result=table&stages=stats+count|append+[search+*|top+source.ip]']
 
 - name: A join takes a subsearch that was cut at a limit
   patches:

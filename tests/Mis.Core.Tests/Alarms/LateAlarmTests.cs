@@ -49,7 +49,8 @@ public sealed class LateAlarmTests : IDisposable
     [Fact]
     public void The_withdrawal_of_an_alarm_that_is_not_stored_is_dropped()
     {
-        _core.Host.Correlation.OnAlarm(WithdrawalOf(Alarm.Of(BuiltInRule.WrongTime, "web-1", 0), AlarmWithdrawal.Merged));
+        var withdrawal = WithdrawalOf(Alarm.Of(BuiltInRule.WrongTime, "web-1", 0), AlarmWithdrawal.Merged);
+        Assert.Null(Record.Exception(() => _core.Host.Correlation.OnAlarm(withdrawal)));
         Assert.Equal(0, _core.Host.Correlation.Store.Count);
     }
 
