@@ -112,6 +112,13 @@
       replace: 'if (above is { } owner && next == 0 && ('
   test: ForwardingTests.Behind_a_gap_the_gateway_finds_a_position_that_is_the_lowest_of_no_replica
 
+- name: An interrupted probe uses up the turn of its replica (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: 'if (_probesLowest) _tried = _tried.Without(_probed);'
+      replace: ''
+  test: ForwardingTests.A_replica_whose_probe_is_interrupted_is_probed_again
+
 - name: An old report is not checked before the gap ends (F7)
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs

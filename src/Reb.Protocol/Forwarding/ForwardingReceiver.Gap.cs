@@ -36,6 +36,7 @@ public sealed partial class ForwardingReceiver
         {
             // It has deleted or fetched more since it last said so. Once, because a Byzantine replica could go on like that.
             (_tried, _triedAgain) = (_tried.Without(from), _triedAgain.With(from));
+            if (_probesLowest) _tried = _tried.Without(_probed); // Otherwise a liar could take a correct replica's turn away.
             (_probeAt, _gapDue) = (0, now);
         }
 

@@ -14,6 +14,10 @@ public sealed class ForwardingTests
     public void Faults_delay_an_output_and_never_change_it(int replicas, int seeds) =>
         SeedSweep.OfProtocol(replicas, Tier.Cases(seeds), seed => new ForwardingAdversary(replicas, seed).Run());
 
+    /// <summary>A liar reports a lower position just when the only correct replica with the next items is being probed (F7).</summary>
+    [Fact]
+    public void A_replica_whose_probe_is_interrupted_is_probed_again() => new ForwardingAdversary(7, seed: 756_347_673).Run();
+
     /// <summary>f replicas stand still: the gateway waits one time-out for each of them, and the rest comes at full speed.</summary>
     [Theory]
     [InlineData(4)]
