@@ -54,13 +54,14 @@ internal sealed class SavedErasures(string home)
         AtomicFile.Write(PathOf(note.Origin, note.Leaf), note.ToText(), isPrivate: true);
     }
 
-    /// <summary>Returns the notes from an agreed time on.</summary>
+    /// <summary>Returns the notes from an agreed time on, oldest first.</summary>
     /// <exception cref="IOException">One cannot be read, or is damaged.</exception>
     public List<ErasureNote> Read(DateTimeOffset since) => !Directory.Exists(_directory) ? [] :
     [
         .. from path in Directory.GetFiles(_directory, $"*{Extension}").Order(StringComparer.Ordinal)
            let note = ErasureNote.Parse(File.ReadAllText(path)) ?? throw Damaged(path)
            where note.Time.ToUnixTimeSeconds() >= since.ToUnixTimeSeconds()
+           orderby note.Time, note.Leaf
            select note,
     ];
 

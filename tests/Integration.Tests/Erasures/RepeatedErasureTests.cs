@@ -139,7 +139,7 @@ public sealed class RepeatedErasureTests
             },
             () => printed);
         Assert.Equal(1, code);
-        Assert.Matches(@"(?s)\(events: 1\).*\(events: 2\).*hold late of acme.*hold early of default", printed);
+        Assert.True(Regex.IsMatch(printed, @"(?s)\(events: 1\).*\(events: 2\).*hold late of acme.*hold early of default"), printed);
         Assert.Matches(@"(?s)has begun.*recovery\.pending", printed);
 
         it.ReadDescription();
