@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Massif.Integration.Tests.Fleet;
 
@@ -53,6 +54,6 @@ public sealed class FleetCommandTests : IAsyncLifetime
     {
         var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == expected, output + error);
-        Assert.Matches($"(?s){pattern}", output + error);
+        Assert.True(Regex.IsMatch(output + error, pattern, RegexOptions.Singleline), output + error);
     }
 }

@@ -35,7 +35,7 @@ public sealed class LookBackTests : IAsyncLifetime, IDisposable
             var newest = minute < 120 ? _service.Add(50, Minute) : _service.Add(1, Minute);
             if (minute is > 60 and < 120) _service.Add(1, TimeSpan.FromMinutes(minute - 60));
             if (minute == 100) _rig.Kill();
-            Assert.True(await _rig.RoundAsync());
+            Assert.Null(await Record.ExceptionAsync(async () => Assert.True(await _rig.RoundAsync()))); // A used-up quota throws.
             Assert.Contains(_rig.Messages.Texts.TakeLast(100), text => text.Contains($"\"{newest}\"", StringComparison.Ordinal));
         }
 

@@ -22,7 +22,7 @@ public sealed class EpochEndTests : IDisposable
         _world.Pass(1_000);
         Assert.Equal(next, _world.Replicas[0]!.Host.Order!.Epoch.Next?.Text);
 
-        for (var i = 0; i < 20; i++)
+        for (var i = 0; i < 1_000; i++) // Snapshots share an unchanged state, so only many exceed the limit.
         {
             kernels.ForEach(kernel => kernel.Journal.RequestSnapshot());
             _world.Run();
