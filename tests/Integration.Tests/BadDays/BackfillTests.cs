@@ -41,9 +41,9 @@ public sealed class BackfillTests
 
         await domain.StartHereAsync(domain.Cores);
         await Wait.UntilAsync(
-            async () => (await domain.CommandAsync("search", "--count")).Error.Contains("have a gap there", StringComparison.Ordinal),
-            () => "a search does not report the loss");
-        Assert.Equal(1, (await domain.CommandAsync("search", "--count")).Code);
+            async () => await domain.CommandAsync("search", "--count") is (1, _, var error)
+                && error.Contains("have a gap there", StringComparison.Ordinal),
+            () => "a search does not fail with the loss");
         foreach (var core in domain.Cores.Take(2))
         {
             await domain.StopHereAsync(core);

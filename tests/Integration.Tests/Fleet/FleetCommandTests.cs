@@ -31,7 +31,7 @@ public sealed class FleetCommandTests : IAsyncLifetime
         await File.WriteAllTextAsync(file, "inputs: {files: [{name: shop, paths: [/srv/shop/app.log]}]}");
         await ExpectAsync(1, "edge1: rejected: .*paths", "fleet", "apply", Edge, file, "-y");
         await ExpectAsync(0, @"current \(revision 3\)", "fleet", "rollback", Edge, "-y");
-        await ExpectAsync(0, $"^{Yaml}$", "fleet", "show", Edge);
+        await ExpectAsync(0, $"^{Yaml}# Read as in a search: process.name == CRON\n$", "fleet", "show", Edge);
         await ExpectAsync(0, "none set", "fleet", "rm", Edge, "-y");
         await ExpectAsync(0, @"4 \(removed\)", "fleet", "ls", Edge);
         await ExpectAsync(0, "\"removed\":true.*\"configuration\":\"current\"", "fleet", "ls", "--json");
