@@ -28,7 +28,7 @@
   scenario: Overload
   replicas: 4
   violates: [EventsSearchable]
-  seed: 0
+  seed: 4
 
 - name: Urgent batches are held too (R15)
   patches:

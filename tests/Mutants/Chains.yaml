@@ -207,7 +207,7 @@
   scenario: Chains
   replicas: 4
   violates: [EqualAlarms, EqualState]
-  seed: 10
+  seed: 29
 
 - name: A step ignores its own window
   patches:

@@ -18,7 +18,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress]
-  seed: 25
+  seed: 27
 
 - name: A description that one core shows is believed (T13)
   patches:
@@ -28,7 +28,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress]
-  seed: 25
+  seed: 27
 
 - name: The next epoch begins before 2f + 1 replicas have the end (T13)
   patches:
@@ -48,7 +48,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress, HoldsWhatItSays]
-  seed: 11
+  seed: 18
 
 - name: Earlier rules that a leader proposes again hold again (T13)
   patches:
@@ -84,7 +84,7 @@
   scenario: StolenEdge
   replicas: 4
   violates: [OldKeys]
-  seed: 2
+  seed: 4
 
 - name: A core can give a restart to another one (T13)
   patches:

@@ -84,7 +84,7 @@
   scenario: Fleet
   replicas: 4
   violates: [AgentsCanVerify]
-  seed: 7
+  seed: 8
 
 - name: An edge takes an older manifest (A2)
   patches:
@@ -104,7 +104,7 @@
   scenario: Fleet
   replicas: 4
   violates: [OnlyAgreed, Progress]
-  seed: 4
+  seed: 6
 
 - name: An agent follows a recovery that f cores confirm (A7)
   patches:

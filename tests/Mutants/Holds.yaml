@@ -200,7 +200,7 @@
   scenario: KeptAlarms
   replicas: 4
   violates: [RecordIsComplete]
-  seed: 0
+  seed: 1
 
 - name: A hold has no end
   patches:

@@ -18,7 +18,7 @@
       replace: 'if (!envelope.IsAuthentic(_keys, _self) && _self.Value > 65_000) return'
   replicas: 4
   violates: [NoLoss, NoDuplicate]
-  seed: 116
+  seed: 134
 
 - name: The digest is that of the payload, without the header (R2)
   patches:
@@ -85,7 +85,7 @@
       replace: 'var digest = Digest.Of(headerBytes.Span);'
   replicas: 4
   violates: [Agreement]
-  seed: 152
+  seed: 202
 
 - name: Deliveries that are not durable are not in the snapshot (R11)
   patches:
@@ -95,7 +95,7 @@
   scenario: Lines
   replicas: 4
   violates: [Invariant]
-  seed: 22
+  seed: 33
 
 - name: A page of deliveries is read before it is durable (R11)
   patches:

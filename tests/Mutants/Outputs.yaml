@@ -28,7 +28,7 @@
   scenario: Outputs
   replicas: 4
   violates: [OnlyAgreed]
-  seed: 103
+  seed: 137
 
 - name: Forged items are handed on with the true one (F4)
   patches:

@@ -18,7 +18,7 @@
   scenario: Paths
   replicas: 4
   violates: [FaultIsReported, Deadline]
-  seed: 4
+  seed: 24
 
 - name: An edge has only t paths (O2)
   patches:

@@ -103,7 +103,7 @@
       replace: "        if (isInJournal || !IsHeld(window, instance.Seq, digest, out length)) return Verdict.Refused;\n"
   replicas: 4
   violates: [Progress]
-  seed: 312
+  seed: 382
 
 - name: A low that stands still is not told again (R9)
   patches:
@@ -139,7 +139,7 @@
       replace: 'durable[^1]'
   replicas: 4
   violates: [NoLoss]
-  seed: 23
+  seed: 42
 
 - name: Spool released at f + 1 reports
   patches:

@@ -18,7 +18,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 8
+  seed: 20
 
 - name: A fetched batch is not verified (F8)
   patches:
@@ -38,7 +38,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 8
+  seed: 23
 
 - name: One peer makes a core give up (F10)
   patches:
@@ -48,7 +48,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 18
+  seed: 155
 
 - name: A core reports as gone what it is fetching (F10)
   patches:
