@@ -45,6 +45,9 @@ check_sdk() { # In the checkout, because global.json determines the allowed SDKs
 }
 
 # Runs a command of the SDK in the checkout. The compiler is short-lived, so it runs faster without these two features of the runtime.
-sdk() { (cd "$root" && DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 "$dotnet" "$@"); }
+sdk() (
+  [[ -w ${HOME:-/nonexistent} ]] || export HOME=${DOTNET_CLI_HOME:-} # The runtime keeps its named mutexes there.
+  cd "$root" && DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 "$dotnet" "$@"
+)
 
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
