@@ -40,10 +40,12 @@ public sealed class AggregationTests(AggregationTests.Layouts layouts) : IClassF
     [InlineData($"{Status} != 200", "event.outcome")]
     [InlineData($"{Status} == 404 or event.outcome == success", Status)]
     [InlineData($"{Status} > 499 or host.name == host1", Status)]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Counts_values_and_splits_match_the_events_while_the_range_slides(string? where, string field)
     {
         var events = layouts.All[0].Expected(where).ConvertAll(json => JsonNode.Parse(json)!);
-        foreach (var (since, until, step) in new[] { (0, 999, 120), (60, 240, 120), (30, 260, 120), (80, 260, 120), (0, 999, 10) })
+        (int, int, int)[] ranges = [(60, 240, 120), (30, 260, 120), (0, 999, 120), (80, 260, 120), (0, 999, 10)];
+        foreach (var (since, until, step) in ranges.Take(Tier.Cases(ranges.Length, fast: 2)))
         {
             var matches = events.FindAll(one => SecondOf(one["event.created"]) >= since && SecondOf(one["event.created"]) < until);
             var top = matches.Select(one => ValueOf(one, field)).OfType<string>().CountBy(value => value)

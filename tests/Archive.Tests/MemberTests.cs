@@ -24,7 +24,7 @@ public sealed class MemberTests : IDisposable
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.FastAndDeep)]
+    [Trait(Tier.Name, Tier.Deep)]
     [InlineData(1)]
     [InlineData(2)]
     public Task Random_histories_keep_the_answers_and_leave_no_orphans(int seed) => Task.Run(() =>

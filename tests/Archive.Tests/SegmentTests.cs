@@ -41,6 +41,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Every_field_is_counted_split_and_grouped_as_in_rows()
     {
         var random = new Random(2);

@@ -15,6 +15,7 @@ public sealed class SqlWorkerTests
     [Theory]
     [InlineData(9)]
     [InlineData(14)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_value_cannot_exceed_the_memory_limit(int rounds)
     {
         using var archive = new TestArchive();
@@ -99,6 +100,7 @@ public sealed class SqlWorkerTests
     /// <summary>The rows have 400 MB, which is more than the database may store.</summary>
     [Theory]
     [InlineData("SELECT sum(strlen(message)) FROM events")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Rows_need_not_fit_in_memory(string sql)
     {
         using var worker = Start(sql, default);
@@ -117,6 +119,7 @@ public sealed class SqlWorkerTests
     public void Rows_that_a_statement_reads_twice_need_not_fit_in_memory(string sql) => Rows_need_not_fit_in_memory(sql);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_join_that_stores_too_many_rows_says_so()
     {
         using var worker = Start("SELECT count(*) FROM events a JOIN events b USING (message)", default);

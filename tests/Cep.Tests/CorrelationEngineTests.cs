@@ -66,6 +66,7 @@ public sealed class CorrelationEngineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_long_attack_makes_few_revisions()
     {
         var engine = new TestEngine(TestBatches.Rule());

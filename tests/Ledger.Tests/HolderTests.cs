@@ -34,6 +34,7 @@ public sealed class HolderTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task All_300_random_changes_are_detected_never_served_and_repaired()
     {
         await _holder.FollowAsync(_ledger);
@@ -183,6 +184,7 @@ public sealed class HolderTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_interruption_at_any_request_loses_nothing_and_is_not_reported_as_corruption(bool isRecovery)
     {
         var next = isRecovery ? TestLedger.Of(250).Recover(Recovered).Grow(600) : TestLedger.Of(530).Grow(600);

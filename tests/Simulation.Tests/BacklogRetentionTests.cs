@@ -6,6 +6,7 @@ public sealed class BacklogRetentionTests
     [Theory]
     [InlineData(true, null)]
     [InlineData(false, "NoGap")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Only_a_limit_that_somebody_has_set_causes_a_gap(bool keepsBacklog, string? violated)
     {
         var outcome = DomainWorld.Run(new(5, 4), Draw, lines: null);

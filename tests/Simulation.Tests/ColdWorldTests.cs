@@ -16,11 +16,13 @@ public sealed class ColdWorldTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_seed_gives_the_same_run_again() =>
         Assert.Equal(Runs.Passing(ColdStoreScenario.Definition, 4, seed: 1).Hash, ColdWorld.Run(new(1, 4), lines: _ => { }).Hash);
 
     /// <summary>Shows that the checks can fail: f + 1 cores that list the same forgeries outvote the others.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void One_faulty_core_too_many_is_noticed()
     {
         var outcome = SeedRunner.Run(seed => ColdWorld.Run(new(seed, 4) { Byzantine = 2 }), from: 0, count: 20);

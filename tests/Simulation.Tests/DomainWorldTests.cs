@@ -97,6 +97,7 @@ public sealed class DomainWorldTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Other_seeds_give_other_traces()
     {
         var hashes = Enumerable.Range(0, 20).Select(seed => Runs.Passing(RandomScenario.Definition, 4, (ulong)seed).Hash).ToHashSet();

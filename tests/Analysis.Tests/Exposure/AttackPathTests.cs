@@ -45,6 +45,7 @@ public sealed class AttackPathTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Fixes_equal_the_best_of_all_combinations()
     {
         for (var seed = 0; seed < 10; seed++)

@@ -21,6 +21,7 @@ public sealed class IndexEquivalenceTests(IndexEquivalenceTests.Archives archive
     ];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void No_block_with_a_matching_event_is_excluded()
     {
         var (random, narrowed) = (new Random(1), 0);

@@ -14,6 +14,7 @@ public sealed class FieldSliceTests
     [InlineData(10)]
     [InlineData(400)]
     [InlineData(7_000)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Sliced_fields_equal_those_of_the_whole_range(int names)
     {
         using TestArchive fresh = Fill(new(2), names),

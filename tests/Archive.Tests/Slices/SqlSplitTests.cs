@@ -46,6 +46,7 @@ public sealed class SqlSplitTests : IDisposable
     public void Dispose() => _database.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Groups_are_merged() => Compare(SliceStatements.Groups, "groups");
 
     // Sums above 53 bits are rounded as a DOUBLE, and the constants have quotients that differ if they are rounded twice.
@@ -58,6 +59,7 @@ public sealed class SqlSplitTests : IDisposable
     [InlineData("((message::INT - 500) * 0.001)::DECIMAL(4,3)")]
     [InlineData("(destination_port - 1)::SMALLINT")]
     [InlineData("position * 0")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void An_average_has_the_same_last_digit(string value) =>
         Compare([$"SELECT message::INT % 97 AS g, avg({value}) FROM events GROUP BY g ORDER BY g"], "groups");
 
@@ -71,6 +73,7 @@ public sealed class SqlSplitTests : IDisposable
     public void A_limit_keeps_the_first_events_of_each_slice() => Compare(SliceStatements.FirstEvents, "first");
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void What_depends_on_order_or_on_all_rows_gets_all_events_that_pass_its_filter() =>
         Compare(SliceStatements.FilteredEvents, "filtered");
 

@@ -77,6 +77,7 @@ public sealed class ColumnPathTests(VariedArchives archives) : IClassFixture<Var
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Phrases_and_regular_expressions_find_the_same_events()
     {
         var (random, rounds, found) = (new Random(3), Tier.Cases(3_000, fast: 400), 0);

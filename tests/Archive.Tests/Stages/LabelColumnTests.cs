@@ -41,6 +41,7 @@ public sealed class LabelColumnTests(LabelColumnTests.Archives archives) : IClas
 
     [Theory]
     [MemberData(nameof(EachLabel))]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Aggregates_and_groups_have_the_same_parts(string label)
     {
         string[] queries =

@@ -14,6 +14,7 @@ public sealed class StageLimitTests
     [InlineData(100_000, 0)]
     [InlineData(101_000, 0.03)]
     [InlineData(400_000, 0.03)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_distinct_count_is_exact_up_to_100_000_and_then_marked(int count, double error)
     {
         var ids = Enumerable.Range(0, count).Concat(Enumerable.Range(0, 5_000))

@@ -71,6 +71,7 @@ public sealed class SubsearchStageTests
     [InlineData("stats count by k | join k [search * | fields k n]", 1 << 20, "the subsearch of stage 2 (join) exceeds its share")]
     [InlineData("join k [search * | stats count by k] | stats count", 1 << 18, "the input of stage 1 (join) exceeds its share")]
     [InlineData("join max=0 k [search * | fields k] | where n < 0 | stats count", StageRun.BytesMax, "the joins exceed 10 million rows")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_join_is_complete_or_an_error(string stages, long bytesMax, string error)
     {
         var events = Batches(Enumerable.Range(0, 3_200).Select(number => $"k=in;n={number}"));

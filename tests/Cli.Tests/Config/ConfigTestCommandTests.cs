@@ -44,6 +44,7 @@ public sealed class ConfigTestCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Examples_run_through_the_parsers_of_the_directory_however_the_files_were_saved()
     {
         Write("rules/doors.yaml", Rule);

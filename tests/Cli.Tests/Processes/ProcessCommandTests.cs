@@ -13,6 +13,7 @@ public sealed class ProcessCommandTests : OperatorCommands
     [Theory]
     [InlineData("add")]
     [InlineData("apply")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_cores_get_the_net_of_a_model(string command)
     {
         foreach (var file in Directory.GetFiles(DomainDirectory, "rules.yaml", SearchOption.AllDirectories)) File.Delete(file);

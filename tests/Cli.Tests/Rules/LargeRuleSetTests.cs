@@ -20,6 +20,7 @@ public sealed class LargeRuleSetTests : OperatorCommands
     public Task So_are_20_000_rules() => UseAsync(GeneratedRules.File(20_000), 20_000);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_interrupted_upload_leaves_the_rules_and_can_be_repeated()
     {
         await StartAsync();
@@ -43,6 +44,7 @@ public sealed class LargeRuleSetTests : OperatorCommands
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_compiles_a_large_set_before_it_admits_it()
     {
         await StartAsync();

@@ -31,6 +31,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_domain_of_the_second_release_gets_the_new_rules_and_techniques()
     {
         var order = StartWithOwnRules(ShippedRules.Released[^2]);
@@ -44,6 +45,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
     [InlineData("1712c9a2d7942aee")] // 0.3.0 at level 2
     [InlineData("b02230d3bc8cf310")] // 0.4.0 at level 2
     [InlineData("8c273efeace1de71")] // 0.4.0 at level 3
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_domain_that_a_release_founded_at_an_earlier_level_gets_all_rules(string hash)
     {
         var order = StartWithOwnRules(Assert.Single(ShippedRules.Initial, text => HashOf(text).StartsWith(hash, StringComparison.Ordinal)));
@@ -74,6 +76,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Edited_removed_and_custom_rules_stay_as_they_are()
     {
         var shipped = $"{ShippedRules.Text}\n  - id: newer\n{Rule}";

@@ -53,6 +53,7 @@ public sealed class AlarmMemoryTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_replica_cannot_fill_the_memory_with_inventions()
     {
         var memory = new AlarmMemory();

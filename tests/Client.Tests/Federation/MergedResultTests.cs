@@ -53,6 +53,7 @@ public sealed class MergedResultTests(SplitEvents split) : IClassFixture<SplitEv
     [InlineData("stats count() by source.ip | lookup owners source.ip")]
     [InlineData("inputlookup owners | join ip [search * | stats count by source.ip | rename source.ip as ip]")]
     [InlineData("head 3 | append [search source.ip:192.0.2.5]")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Every_page_of_stages_is_that_of_one_domain(string stages)
     {
         var request = new SearchRequest { Kind = SearchKind.Table, Stages = stages, Limit = 30 };

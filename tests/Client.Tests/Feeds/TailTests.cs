@@ -117,6 +117,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_slow_reader_gets_every_event_of_a_burst_though_replicas_close_its_streams()
     {
         await using var replicas = await TestReplicas.StartAsync(PatientLimits.Value with { ReadTimeout = TimeSpan.FromMilliseconds(200) });

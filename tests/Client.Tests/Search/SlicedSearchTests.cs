@@ -27,6 +27,7 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData(SearchClock.Event)]
     [InlineData(SearchClock.Arrival)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Every_kind_of_search_equals_the_unsliced_one_page_by_page_despite_a_liar(SearchClock clock)
     {
         var sliced = await StartAsync(Archive(hasLateEvents: true));

@@ -13,12 +13,14 @@ public sealed partial class DomainTests
     private const string Search = "search corpus-line --since 2026-01-01T00:00:00Z --domain dom";
     private const string NewLine = "corpus-line-new-01";
 
-    public static TheoryData<string> Releases => [.. Corpus.Releases];
+    /// <summary>Gets the first and the last release, and in the deep tier all. The fast tier replays the logs of each.</summary>
+    public static TheoryData<string> Releases => Tier.IsDeep ? [.. Corpus.Releases] : [Corpus.Releases.First(), Corpus.Releases.Last()];
 
     public static TheoryData<string> ReleasesWithBackup => [.. Corpus.ReleasesWith("restored.tsv")];
 
     // One test with several stages, because starting the nodes is what takes the time.
     [Theory]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     [MemberData(nameof(Releases))]
     public async Task Nodes_open_the_recorded_data_answer_as_the_release_did_and_deliver_what_was_pending(string release)
     {

@@ -29,6 +29,7 @@ public sealed class IsolationTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Worst_cases_of_patterns_raise_an_alarm_and_leave_other_rules_working()
     {
         var raised = new HostileRun(seed: 1, FeatureLevels.Newest, Large, returns: false).PlayCostlyPatterns();

@@ -29,6 +29,7 @@ public sealed class OnDemandTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_agent_of_an_earlier_epoch_collects_and_reads_a_file_only_while_its_detail_is_on()
     {
         var (log, position) = (It.At("debug.log"), It.At("agent/inputs/debug-log/position"));

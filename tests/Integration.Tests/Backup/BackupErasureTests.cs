@@ -15,6 +15,7 @@ public sealed class BackupErasureTests
         ["<14>1 - web-1 app - - - mail for bob@example.org", "<14>1 - web-1 app - - - mail for jimbob@example.org"];
 
     [ToolFact("age-keygen")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Only_the_tenants_whole_values_leave_each_kind_of_backup_and_the_rest_is_restored()
     {
         await using var rig = new RestoreRig(options => options);

@@ -7,6 +7,7 @@ namespace Massif.Integration.Tests.BadDays;
 public sealed class AuthorityTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_lost_CA_is_replaced_and_only_operators_need_new_files()
     {
         await using var domain = new LiveDomain(options => options with { Replicas = 1, Relays = 0, PathFaults = 0 });

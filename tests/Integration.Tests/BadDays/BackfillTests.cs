@@ -56,6 +56,7 @@ public sealed class BackfillTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task After_a_single_core_has_grown_to_four_a_search_gives_the_same_result_and_says_who_vouches()
     {
         await using var domain = await StartAsync(replicas: 1);

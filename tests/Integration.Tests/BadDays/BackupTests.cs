@@ -76,6 +76,7 @@ public sealed class BackupTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restored_core_says_that_it_has_lost_its_votes_and_catches_up()
     {
         await SendAsync(100);

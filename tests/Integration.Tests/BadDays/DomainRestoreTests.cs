@@ -114,6 +114,7 @@ public sealed class DomainRestoreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_backup_forgets_erased_entries_replaces_damaged_parts_and_reports_a_gap()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
@@ -151,6 +152,7 @@ public sealed class DomainRestoreTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Restored_nodes_follow_the_epochs_that_began_after_the_backups(bool coreSkipsThem)
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
@@ -167,6 +169,7 @@ public sealed class DomainRestoreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restore_without_the_chain_names_the_nodes_that_need_the_description()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });

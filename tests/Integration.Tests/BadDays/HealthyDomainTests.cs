@@ -9,6 +9,7 @@ public sealed class HealthyDomainTests
 {
     /// <summary>An edge may be silent for ever. Its batches are then older than the newest snapshot of the replicas.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task After_restarts_one_by_one_the_domain_is_green_and_shows_no_error()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0, Edges = 2 }, made =>

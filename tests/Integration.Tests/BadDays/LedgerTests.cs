@@ -50,6 +50,7 @@ public sealed class LedgerTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_damaged_core_and_a_replaced_one_restore_their_copies_and_serve_proofs_without_the_others()
     {
         await AddLedgerChannelAsync();
@@ -77,6 +78,7 @@ public sealed class LedgerTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restricted_operator_proves_only_its_channels_and_an_erased_event_is_not_proved_through_its_seal()
     {
         await AddLedgerChannelAsync();

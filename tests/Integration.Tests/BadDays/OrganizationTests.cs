@@ -25,6 +25,7 @@ public sealed class OrganizationTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Under_a_rule_one_administrator_changes_nothing_and_two_change_everything()
     {
         await JoinAsync(0, Bob, "operator", "bob", "--role", "admin", "--organization", "globex");

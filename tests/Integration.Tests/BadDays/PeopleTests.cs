@@ -48,6 +48,7 @@ public sealed class PeopleTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_second_operator_approves_a_command_until_removed()
     {
         var bob = Path.Combine(It.Home, "clients", "bob");

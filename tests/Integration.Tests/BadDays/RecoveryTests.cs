@@ -86,6 +86,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task What_only_one_core_has_is_left_out_if_the_operator_says_so_and_its_edge_reports_the_gap()
     {
         var origin = await LedgerOriginAsync();

@@ -47,6 +47,7 @@ public sealed class ReplicaDiskTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Two_wiped_disks_end_the_domain_and_every_node_says_so()
     {
         foreach (var id in new[] { "core4", "core3" })

@@ -15,6 +15,7 @@ public sealed class SteppedClockTests
     ];
 
     [ToolFact("faketime")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_that_is_replaced_meanwhile_keeps_the_history()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });

@@ -46,6 +46,7 @@ public sealed class ArchiveSettingTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_upgrade_takes_the_settings_of_the_cores_and_a_replacement_gets_them()
     {
         string? original = null;

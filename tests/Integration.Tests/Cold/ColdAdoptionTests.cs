@@ -98,6 +98,7 @@ public sealed class ColdAdoptionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Without_signatures_a_restore_names_the_newer_objects_and_they_are_never_adopted()
     {
         await using var rig = new RestoreRig(

@@ -6,6 +6,7 @@ namespace Massif.Integration.Tests.Cold;
 public sealed class ColdRepairTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_running_domain_gets_a_lost_object_back_from_its_backup()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 }, Configure);

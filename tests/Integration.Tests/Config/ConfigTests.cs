@@ -107,6 +107,7 @@ public sealed class ConfigTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Changes_that_need_approval_become_one_proposal()
     {
         await using var it = await StartAsync();

@@ -40,6 +40,7 @@ public sealed class EveryStoreTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task No_node_has_or_sends_an_erased_name()
     {
         await ConfigureAsync();

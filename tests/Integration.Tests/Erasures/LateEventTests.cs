@@ -15,6 +15,7 @@ public sealed class LateEventTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_period_selects_events_by_when_they_happened_and_a_hold_by_either_time()
     {
         string[] names = ["alice", "bertha", "carl", "dora"], then = ["--since", "7h", "--until", "5h"];
@@ -31,6 +32,7 @@ public sealed class LateEventTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_case_finds_the_events_of_a_late_alarm_and_of_its_search()
     {
         const int Attempts = 90;

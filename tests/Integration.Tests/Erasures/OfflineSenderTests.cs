@@ -35,6 +35,7 @@ public sealed class OfflineSenderTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task They_revive_no_line_keep_no_copy_and_lose_no_other_line()
     {
         It.Process("edge1").Kill();

@@ -9,6 +9,7 @@ namespace Massif.Integration.Tests.Erasures;
 public sealed class QuietRestartTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_that_restarts_after_an_erasure_and_without_new_events_has_no_gap()
     {
         await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0, PathFaults = 0 });
@@ -26,6 +27,7 @@ public sealed class QuietRestartTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_that_restarts_while_an_edge_is_awaited_neither_purges_again_nor_submits_an_earlier_query()
     {
         await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0, PathFaults = 0 });

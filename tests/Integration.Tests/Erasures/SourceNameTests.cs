@@ -4,6 +4,7 @@ namespace Massif.Integration.Tests.Erasures;
 public sealed class SourceNameTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Only_the_erasure_of_a_source_name_makes_the_edge_forget_it()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });

@@ -54,6 +54,7 @@ public sealed class CustodianTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_key_survives_a_damaged_share_and_a_recovery_and_is_in_no_backup()
     {
         var file = new ShareFile(It.DataOf("core1")).Location;

@@ -84,6 +84,7 @@ public sealed class ExportTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_later_and_smaller_record_does_not_hide_a_search()
     {
         await It.ArchivedAsync("bystander", 1);

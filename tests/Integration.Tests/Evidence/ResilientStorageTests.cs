@@ -71,6 +71,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Records_are_recoded_when_f_grows_and_force_cannot_destroy_them()
     {
         await using var it = await StartAsync(replicas: 1);

@@ -53,6 +53,7 @@ public sealed class WholeEvidenceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_record_counts_the_events_that_no_archive_has()
     {
         await using var it = await StartAsync(hasArchive: false);

@@ -9,6 +9,7 @@ namespace Massif.Integration.Tests.Holds;
 public sealed class HoleTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Held_events_before_a_hole_are_searched_backed_up_and_restored()
     {
         await using var rig = new RestoreRig(options => options);

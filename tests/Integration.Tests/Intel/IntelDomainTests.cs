@@ -6,6 +6,7 @@ public sealed class IntelDomainTests
     private const string Search = "source.ip listed_in bad";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_list_of_several_decisions_finds_past_events_raises_alarms_and_is_updated_by_its_difference()
     {
         await using var it = new LiveDomain();

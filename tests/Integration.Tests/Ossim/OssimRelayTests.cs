@@ -10,6 +10,7 @@ namespace Massif.Integration.Tests.Ossim;
 public sealed class OssimRelayTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task SVu05_A_relay_that_misroutes_corrupts_replays_delays_or_drops_loses_nothing_and_is_blamed()
     {
         await using var domain = new LiveDomain(options => options with { Demo = true, Paths = ChannelPaths.Copies });

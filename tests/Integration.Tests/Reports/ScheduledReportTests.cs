@@ -12,6 +12,7 @@ public sealed class ScheduledReportTests
     private const string Gateway = "gateway1";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Reports_arrive_once_through_an_outage_of_the_mail_server_and_a_restart()
     {
         await using var server = new Mailbox();
@@ -93,6 +94,7 @@ public sealed class ScheduledReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_report_of_a_tenant_arrives_once_through_a_new_epoch_and_a_restore()
     {
         await using var server = new Mailbox { IsDown = true };
@@ -139,6 +141,7 @@ public sealed class ScheduledReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_report_of_another_person_is_replaced_only_once_they_have_lost_the_right_to_it()
     {
         await using var server = new Mailbox();

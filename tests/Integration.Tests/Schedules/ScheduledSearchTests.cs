@@ -16,6 +16,7 @@ public sealed class ScheduledSearchTests
         """;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Rows_raise_and_revise_an_alarm_while_a_core_is_down_and_too_many_rows_raise_another()
     {
         await using var it = new LiveDomain();

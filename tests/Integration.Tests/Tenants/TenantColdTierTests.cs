@@ -34,6 +34,7 @@ public sealed class TenantColdTierTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_hold_keeps_the_objects_of_a_tenant_and_an_erasure_then_rewrites_only_those()
     {
         await It.InAcmeAsync("hold", "add", "case", "--since", "20000d", "--for", "1s");

@@ -80,6 +80,7 @@ public sealed class TenantHistoryTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_removed_tenant_leaves_nothing_on_the_cores_and_a_hold_prevents_that()
     {
         await SendAsync("acme", Senders.BruteForce("203.0.113.77").Take(5));

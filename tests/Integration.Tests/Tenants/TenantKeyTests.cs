@@ -76,6 +76,7 @@ public sealed class TenantKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_new_core_fetches_the_keys_and_adopts_the_objects_of_a_tenant()
     {
         await using var rig = new RestoreRig(options => options);

@@ -118,6 +118,7 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Members_of_a_core_and_of_a_shared_edge_keep_the_tenants_apart()
     {
         await ApplyAsync(text => text.Replace("- id: edge1\n", "- id: edge1\n    serves: [all]\n", StringComparison.Ordinal));

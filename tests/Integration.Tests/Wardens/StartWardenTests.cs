@@ -10,6 +10,7 @@ namespace Massif.Integration.Tests.Wardens;
 public sealed class StartWardenTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_running_node_is_watched_again_after_a_recovery_and_the_check_names_it_until_then()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0 });

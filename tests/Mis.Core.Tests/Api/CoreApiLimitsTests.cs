@@ -85,6 +85,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Large_answers_that_nobody_reads_are_bounded_and_small_ones_are_answered_all_the_same()
     {
         await StartAsync(PatientLimits.Value with { AnswersWaitingBytesMax = 12 * 1024 * 1024 });

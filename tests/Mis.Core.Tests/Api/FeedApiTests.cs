@@ -85,6 +85,7 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_client_that_reads_slowly_gets_everything_and_nothing_waits_in_memory()
     {
         await using var stream = await SseLines.OpenAsync(_client, "/v1/stream/feed", _timeout.Token);

@@ -100,6 +100,7 @@ public sealed class NoLostBlockTests
 
     /// <summary>A replica that was away loads a checkpoint into the book that it has.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_book_that_loads_a_checkpoint_drops_the_same_old_commands_as_the_others()
     {
         var other = new BookRig();

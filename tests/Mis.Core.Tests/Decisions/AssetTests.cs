@@ -30,6 +30,7 @@ public sealed class AssetTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_largest_list_fits_in_a_decision_and_survives_restarts()
     {
         var lines = Enumerable.Range(0, 10_000)

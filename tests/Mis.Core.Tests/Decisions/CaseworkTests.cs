@@ -199,6 +199,7 @@ public sealed class CaseworkTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Triage_in_bulk_does_not_displace_an_investigation()
     {
         var worked = Raise();

@@ -70,6 +70,7 @@ public sealed class GroupTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Groups_and_members_are_checked_and_bounded()
     {
         foreach (var text in new[] { "{}", "null", """{"group":"a","role":9}""", """{"group":"a","role":"viewer","channels":[null]}""" })

@@ -43,7 +43,7 @@ public sealed class BackfillTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.FastAndDeep)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Any_gaps_are_filled_whichever_channels_the_cores_keep_apart()
     {
         string[][] settings = [[], ["payments"], ["payments", "debug"], ["events"]];

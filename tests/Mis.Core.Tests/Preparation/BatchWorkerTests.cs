@@ -174,6 +174,7 @@ public sealed class BatchWorkerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Workers_on_threads_can_race_with_the_host()
     {
         var running = new ConcurrentQueue<Task>();

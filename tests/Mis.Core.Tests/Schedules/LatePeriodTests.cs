@@ -95,6 +95,7 @@ public sealed class LatePeriodTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Runs_that_keep_missing_their_time_limit_give_up_late_periods()
     {
         await DeployAsync();

@@ -38,6 +38,7 @@ public sealed class ScheduleRangeTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_range_of_failed_runs_does_not_grow_without_limit()
     {
         Assert.Null(_rig.Deploy(Rule("failed")));

@@ -168,6 +168,7 @@ public sealed class ScheduledAlarmTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_large_table_arrives_in_parts_and_its_reader_waits_for_it()
     {
         _rig.Send(Enumerable.Range(0, 3_000).Select(number => $"{number}{new string('x', 60)}").Append("ann").Append("ann"));

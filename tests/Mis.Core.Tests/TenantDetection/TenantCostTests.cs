@@ -28,6 +28,7 @@ public sealed class TenantCostTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_lowered_quota_drops_alarms_and_keys_of_its_tenant_only_and_counts_them()
     {
         var rig = new DetectionRig(File(Rule("each"), Rule("never", "threshold: 99, window_seconds: 600")));

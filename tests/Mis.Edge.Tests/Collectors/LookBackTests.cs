@@ -26,6 +26,7 @@ public sealed class LookBackTests : IAsyncLifetime, IDisposable
     public void Dispose() => _rig.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task New_records_are_never_throttled_for_the_look_back_and_late_ones_arrive_once()
     {
         _service.Quota = 210; // New records need 120 an hour, and the look-back would like 700.

@@ -103,6 +103,7 @@ public sealed class OrderProtocolTests : IDisposable
 
     /// <summary>A checkpoint of another kind that is older must not be taken again and again.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_replica_that_was_away_for_long_gets_back_while_events_flow()
     {
         const long JournalLimit = 512 * 1024;

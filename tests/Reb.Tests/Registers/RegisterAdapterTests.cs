@@ -22,6 +22,7 @@ public sealed class RegisterAdapterTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Another_gateway_takes_a_thousand_sessions_over_and_fences_the_first()
     {
         Assert.Equal(RegisterOutcome.Done, _domain.Write(0, 1, "a", 1_000));

@@ -60,6 +60,7 @@ public sealed class UnpacedEdgeTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void It_is_served_at_once_again_soon_after_it_has_slowed_down()
     {
         using var domain = AfterBurst([0]);
@@ -72,6 +73,7 @@ public sealed class UnpacedEdgeTests
     [Theory]
     [InlineData(Period, FeatureLevels.Newest)]
     [InlineData(0, FeatureLevels.Level4)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Nothing_is_gathered_from_an_edge_in_rounds_or_below_level_5(int period, int level)
     {
         using var domain = new QuietDomain([period], level);

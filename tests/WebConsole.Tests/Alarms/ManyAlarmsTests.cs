@@ -94,7 +94,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
 
     /// <summary>What replicas are asked for, and what the console sends, is as much with 4,000 alarms as with 100.</summary>
     [Fact]
-    [Trait(Tier.Name, Tier.FastAndDeep)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_list_and_a_new_alarm_cost_as_much_with_many_alarms_as_with_few()
     {
         await using var replicas = await TestReplicas.StartAsync();

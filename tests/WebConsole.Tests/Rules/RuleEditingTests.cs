@@ -26,6 +26,7 @@ public sealed class RuleEditingTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Every_unfinished_text_gives_a_rule_or_an_error()
     {
         var text = RuleTemplate.For("T1110");
@@ -39,6 +40,7 @@ public sealed class RuleEditingTests
     [InlineData("\n  ", "\n")]
     [InlineData("rules:", "---\nrules:")]
     [InlineData("[alice]", "[alice]\n...")]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Adding_and_removing_a_rule_leave_the_others_unchanged(string from, string to)
     {
         var added = RuleReview.Save(Shipped, Draft(from, to), OwnParsers.None, default);

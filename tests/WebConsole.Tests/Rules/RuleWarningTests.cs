@@ -77,6 +77,7 @@ public sealed class RuleWarningTests
         Assert.Equal("", string.Join('\n', RuleWarnings.Of(RuleSnapshot.Read(ShippedRules.Text)!.Rules)));
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Random_conditions_are_reported_exactly_if_no_event_matches()
     {
         var (random, batch, draft) = (new Random(1), new BatchBuilder(), new EventDraft());

@@ -59,6 +59,7 @@ public sealed class SlicedResultTests : IAsyncLifetime, IDisposable
     [InlineData("inputlookup owners | join ip [search * | stats count by source.ip | rename source.ip as ip]", "ops")]
     [InlineData("search source.ip IN [inputlookup owners | fields ip] | stats count by source.ip", "192.0.2.2")]
     [InlineData("head 3 | append [search source.ip:192.0.2.5 | stats count by source.ip] | table source.ip count", "192.0.2.5")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Lookups_show_progress_and_equal_the_unsliced_ones(string stages, string expected) =>
         await CompareAsync(new() { Kind = SearchKind.Table, Stages = stages }, expected);
 

@@ -13,6 +13,7 @@ public sealed class DockerSenderTests
     private const int Lines = 3_000;
 
     [ToolFact("dockerd", asRoot: true, also: "busybox")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_burst_of_a_container_arrives_whole_although_the_container_exits_before_the_first_acknowledgment()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0 });

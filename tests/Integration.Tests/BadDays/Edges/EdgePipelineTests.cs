@@ -9,6 +9,7 @@ public sealed class EdgePipelineTests
     private const int Like = 10;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Like_lines_of_a_file_become_one_event_and_neither_a_crash_nor_a_stop_loses_them()
     {
         await using var domain = new LiveDomain(edit: made => File.AppendAllText(made.NodeFile("edge1"), $$"""

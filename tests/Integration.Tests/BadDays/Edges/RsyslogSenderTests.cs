@@ -59,6 +59,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [RsyslogFact("rsyslog-gnutls", "rsyslog-openssl", "rsyslog-relp")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task After_a_crash_of_the_edge_RELP_repeats_only_what_was_not_acknowledged()
     {
         var edge = _domain.StartProcess("edge1");

@@ -232,6 +232,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     [InlineData(64, "identity")]
     [InlineData(64, "lz4")]
     [InlineData(33, "zstd")] // The buffer grows from 32 MiB, so this limit leaves the least spare memory.
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_request_of_exactly_the_size_limit_is_accepted(int limit, string encoding)
     {
         Start(options => limit == 64 ? options : options with { RequestMebibytesMax = limit });

@@ -9,6 +9,7 @@ public sealed class EpochEndTests : IDisposable
     private readonly HostWorld _world = new() { HasOrder = static _ => true };
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_cut_that_ends_an_epoch_outlasts_the_retention_of_the_journal()
     {
         var kernels = new List<ReplicaKernel>();
