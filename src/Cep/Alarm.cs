@@ -192,7 +192,7 @@ public sealed class Alarm
     {
         var last = revisions[^1];
         if (revisions.Length == 1) return last;
-        var events = revisions.SelectMany(one => one.Events).ToArray();
+        var events = revisions.SelectMany(one => one.Events).Distinct().ToArray();
         var omitted = revisions.Sum(one => (long)one.EventsOmitted) + Math.Max(0, events.Length - eventsMax);
         return new(last) { Events = [.. events.Take(eventsMax)], EventsOmitted = int.CreateSaturating(omitted) };
     }

@@ -106,7 +106,7 @@ public sealed class AlarmMemory
         AlarmInfo[] all = [.. revisions.OrderBy(alarm => (alarm.Revision, -alarm.Moves)).DistinctBy(alarm => alarm.Revision)];
         return all.Length == 1 ? all[0] : all[^1] with
         {
-            Events = [.. all.SelectMany(alarm => alarm.Events)],
+            Events = [.. all.SelectMany(alarm => alarm.Events).Distinct()],
             EventsOmitted = int.CreateSaturating(all.Sum(alarm => (long)alarm.EventsOmitted)),
         };
     }

@@ -35,6 +35,30 @@ public sealed class AlarmMemoryTests : IDisposable
         Assert.Equal(ReplicaState.Differs, Ask(memory, Page(1, 0), Page(1, 0), Page(1, 0), Page(1, 0)).Replicas[0].State);
     }
 
+    /// <summary>Late events can take an event from an alarm and give it back, so that two revisions list it.</summary>
+    [Fact]
+    public void An_event_of_two_revisions_is_shown_once()
+    {
+        var memory = new AlarmMemory();
+        memory.Begin(_options);
+        for (var replica = 0; replica < 4; replica++)
+        {
+            Take(replica, revision: 1, """ "edge1/7/1/0", "edge1/7/1/1" """);
+            Take(replica, revision: 2, """ "edge1/7/1/1", "edge1/7/2/0" """);
+        }
+
+        var alarm = Assert.Single(memory.End(_options, [null, null, null, null]).Alarms);
+        Assert.Equal(["edge1/7/1/0", "edge1/7/1/1", "edge1/7/2/0"], alarm.Events);
+
+        void Take(int replica, int revision, string events)
+        {
+            using var page = JsonDocument.Parse(Page(revision, 0, ("a", 3))
+                .Replace("\"revision\":1", $"\"revision\":{revision}", StringComparison.Ordinal)
+                .Replace("\"events\":[]", $"\"events\":[{events}]", StringComparison.Ordinal));
+            Assert.Null(memory.Take(replica, ApiJson.TryRead<AlarmsResponse>(page.RootElement)!, out _));
+        }
+    }
+
     /// <summary>What was deleted before a slow replica told it must not look like an invention of this one.</summary>
     [Fact]
     public void A_replica_that_tells_late_what_others_have_deleted_tells_nothing_new()

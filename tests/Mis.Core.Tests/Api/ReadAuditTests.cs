@@ -110,6 +110,15 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         Assert.Equal(2, JsonElement.Parse(bytes.ToArray()).GetProperty("missing").GetArrayLength());
     }
 
+    [Fact]
+    public void An_event_of_two_revisions_is_read_once()
+    {
+        var revisions = TestAlarms.MakeRevisions(2);
+        var alarm = Alarm.Join([revisions[0], revisions[1], revisions[1]], eventsMax: 2);
+        Assert.Equal([.. revisions[0].Events, .. revisions[1].Events], alarm.Events.ToList());
+        Assert.Equal(0, alarm.EventsOmitted);
+    }
+
     private async Task<bool> IsRecordedAsync(string path, HttpClient? client = null)
     {
         (await (client ?? _client).GetAsync(path)).Dispose();
