@@ -62,7 +62,7 @@ internal static class ReleaseCommand
             return Print(parse, [$"Signed {Describe(list)}", .. places.Select(at => "  " + Path.Combine(at, ReleaseList.SignatureName))]);
         });
         return command.WithExamples(
-            "massif release sign /opt/massif-0.4.0 --key release.key",
+            "massif release sign /opt/massif-0.5.0 --key release.key",
             "massif release sign --key release.key --warden /root/massif/wardens/*");
     }
 
@@ -97,7 +97,7 @@ internal static class ReleaseCommand
                 files is null ? new(signers, 0) : files.Policy, files, parse.GetValue(listOnly));
         });
         return command.WithExamples(
-            "massif release verify /opt/massif-0.4.0 --key release.key.pub", "massif release verify --warden /etc/massif/wardens/core1");
+            "massif release verify /opt/massif-0.5.0 --key release.key.pub", "massif release verify --warden /etc/massif/wardens/core1");
     }
 
     private static int Verify(ParseResult parse, string directory, ReleasePolicy? policy, WardenFiles? warden, bool listOnly)
